@@ -164,6 +164,8 @@ pub enum Mistake {
     IndexRewound,
     /// A client sends unacknowledged performs again whenever its timer fires.
     ResentOnTimer,
+    /// A leader runs methods for a client that has another version of the app.
+    OldPerformJudged,
 }
 }
 

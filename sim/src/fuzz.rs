@@ -219,7 +219,11 @@ impl Victim {
     }
 
     fn receive(&mut self, from: u64, term: u64, body: Body) {
-        self.handle(Input::Receive { from, packet: Packet::Raft(Message { term, body }) });
+        self.handle(Input::Receive {
+            from,
+            version: 1,
+            packet: Packet::Raft(Message { term, body }),
+        });
     }
 
     fn wait(&mut self) {
@@ -309,12 +313,12 @@ fn besiege(victim: &mut Victim, source: &mut Source<'_>) {
             4..12 => {
                 let from = source.number();
                 let packet = Packet::Raft(raft_message(source));
-                victim.handle(Input::Receive { from, packet });
+                victim.handle(Input::Receive { from, version: 1, packet });
             }
             _ => {
                 let from = source.number();
                 let packet = Packet::Store(store_message(source));
-                victim.handle(Input::Receive { from, packet });
+                victim.handle(Input::Receive { from, version: 1, packet });
             }
         }
     }

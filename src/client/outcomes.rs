@@ -2,12 +2,13 @@
 
 use rand::Rng;
 
+use super::performs::Performs;
 use super::recovery::taken_over;
 use super::session::{Phase, Session};
 use super::suspicion::Suspicion;
 use super::{Client, Outcome, PendingRead, Reader, Settled};
 use crate::raft::{Index, Position, Term};
-use crate::store::{Command, Failure, Recorded, Seq, Sessions, Standing, Verdict};
+use crate::store::{Command, Failure, Recorded, Seq, Sessions, Standing, Verdict, session_nonce};
 
 impl Client {
     /// Whether anything is settled may have changed.
@@ -25,7 +26,11 @@ impl Client {
         match self.standing.clone() {
             // What is stored waits for the next page, whose code is newer.
             Standing::Outdated(failure) if self.own_mut().queue.take().is_some() => {
-                self.fail_all(&failure)
+                self.fail_all(&failure);
+                // Its session must stay as it is, too: not acknowledged, and not closed.
+                let (journal, nonce) = (self.own().journal, self.rng.next_u64());
+                *self.own_mut() =
+                    Session::new(journal, session_nonce(nonce, false), Performs::new());
             }
             Standing::Outdated(failure) => self.withdraw(&failure),
             Standing::Refuses(failure) => self.fail_all(&failure),
@@ -185,6 +190,12 @@ impl Client {
                 }
             }
         }
+        self.settle_applied(applied);
+    }
+
+    /// Settles the own performs that a newer version's snapshot contains, before the others fail.
+    pub(crate) fn settle_migrated(&mut self, sessions: &Sessions, applied: Index) {
+        self.find(self.sessions.len() - 1, sessions, applied);
         self.settle_applied(applied);
     }
 

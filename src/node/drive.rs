@@ -3,7 +3,7 @@
 use super::{Below, Node, Output, Packet};
 use crate::client::Client;
 use crate::raft::{self, NodeId, Raft, Time};
-use crate::store::{Call, Step};
+use crate::store::{Call, Standing, Step};
 
 impl<S: Clone + PartialEq> Node<S> {
     /// Tells the client who leads, and how the state here stands to what it waits for.
@@ -112,7 +112,11 @@ impl<S: Clone + PartialEq> Node<S> {
             }
             Step::Replaced(last) => {
                 if let Some(client) = client {
-                    client.stand(self.store.standing());
+                    let standing = self.store.standing();
+                    if matches!(standing, Standing::Outdated(_)) {
+                        client.settle_migrated(self.store.sessions(), last);
+                    }
+                    client.stand(standing);
                     client.handle_replaced(self.store.sessions(), last);
                 }
             }
@@ -159,7 +163,7 @@ impl<S: Clone + PartialEq> Node<S> {
         let mut any_to_self = false;
         for (to, message) in mine.into_iter().chain(self.store.take_messages(now, order)) {
             if to == own {
-                self.hear(now, to, message, client.as_deref_mut());
+                self.hear(now, (own, self.store.version()), message, client.as_deref_mut());
                 any_to_self = true;
             } else {
                 out.send.push((to, Packet::Store(message)));

@@ -192,11 +192,11 @@ impl<S: Clone + PartialEq> Node<S> {
             Input::Rest => self.rest(true),
             Input::Snapshot(snapshot) => self.take_over_snapshot(now, snapshot, &mut out),
             Input::Tick => {}
-            Input::Receive { from, packet } => {
-                self.receive(now, from, packet, client.as_deref_mut(), &mut out);
+            Input::Receive { from, version, packet } => {
+                self.receive(now, (from, version), packet, client.as_deref_mut(), &mut out);
             }
-            Input::ReceiveOpen { from, packet } => {
-                self.receive(now, from, packet, client, &mut out);
+            Input::ReceiveOpen { from, version, packet } => {
+                self.receive(now, (from, version), packet, client, &mut out);
                 return out;
             }
             Input::Persisted(seq) => self.persisted(now, seq, &mut out),
@@ -375,7 +375,7 @@ impl<S: Clone + PartialEq> Node<S> {
     fn receive(
         &mut self,
         now: Time,
-        from: NodeId,
+        (from, version): (NodeId, u32),
         packet: Packet,
         client: Option<&mut Client>,
         out: &mut Output<S>,
@@ -392,7 +392,7 @@ impl<S: Clone + PartialEq> Node<S> {
                         raft.note_upload(now);
                     }
                 }
-                self.hear(now, from, message, client);
+                self.hear(now, (from, version), message, client);
             }
         }
     }
@@ -401,7 +401,7 @@ impl<S: Clone + PartialEq> Node<S> {
     fn hear(
         &mut self,
         now: Time,
-        from: NodeId,
+        (from, version): (NodeId, u32),
         message: store::Message,
         client: Option<&mut Client>,
     ) {
@@ -412,7 +412,7 @@ impl<S: Clone + PartialEq> Node<S> {
             None => Some(message),
         };
         if let Some(message) = message {
-            self.store.handle_message(order, from, message);
+            self.store.handle_message(order, from, version, message);
         }
     }
 

@@ -67,6 +67,8 @@ pub enum Input<S> {
     Receive {
         /// The member that sent it.
         from: NodeId,
+        /// The app version in its frame's header.
+        version: u32,
         /// What it sent.
         packet: Packet,
     },
@@ -75,6 +77,8 @@ pub enum Input<S> {
     ReceiveOpen {
         /// The member that sent it.
         from: NodeId,
+        /// The app version in its frame's header.
+        version: u32,
         /// Its [`store::Body::Open`].
         packet: Packet,
     },

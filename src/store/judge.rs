@@ -9,6 +9,9 @@
 //! A perform that timed out at its client is sent on as a request without a method. The verdict on
 //! it is its outcome. It takes no entry, because a perform counts only in the term for which it
 //! was sent.
+//!
+//! A client with another version of the app may only withdraw performs. Its method calls get no
+//! verdict and keep their numbers free, because its next page may send them again, converted.
 
 use std::collections::VecDeque;
 use std::ops::RangeInclusive;
@@ -259,11 +262,12 @@ impl Judge {
 
     /// Requests arrived, numbered from `first` on. `sessions` is the table behind the last entry of
     /// the log. Performs that are not next in their session are ignored: they were taken already,
-    /// or the client will send those before them again.
+    /// or the client will send those before them again. So are the method calls of a client that is
+    /// not compatible.
     pub(super) fn handle_perform(
         &mut self,
         sessions: &Sessions,
-        from: NodeId,
+        (from, is_compatible): (NodeId, bool),
         session: SessionRef,
         (ack, first): (Seq, Seq),
         requests: Vec<Request>,
@@ -273,7 +277,7 @@ impl Judge {
         };
         let is_idle = |it: &&Session| requests.is_empty() && it.keeps_known_outcomes(ack);
         let idle = sessions.find(session).filter(is_idle);
-        let session = session.id;
+        let (reference, session) = (session, session.id);
         // The limit prevents an overflow of numbers that no real client uses.
         let first = first.min(MAX_SEQ);
         let asked = match requests.len() as Seq {
@@ -285,7 +289,7 @@ impl Judge {
         let is_alone = matches!(&requests[..], [only] if only.args.len() <= SMALL_REQUEST);
         let needs_receipt = !(self.is_service && is_alone && (first, first) == (ack, active.next));
         for (seq, request) in (first..).zip(requests) {
-            if seq == active.next {
+            if seq == active.next && (is_compatible || request.method.is_none()) {
                 active.next += 1;
                 active.partial = None;
                 self.queue.push_back(Job { session, seq, task: Task::Request(request) });
@@ -300,9 +304,20 @@ impl Judge {
         if let Some(idle) = idle {
             self.idle.insert(session, idle.next());
         }
-        if needs_receipt {
+        if !is_compatible {
+            self.decline(from, reference);
+            self.repeat_verdicts(session, asked);
+        } else if needs_receipt {
             self.answer(session, asked);
         }
+    }
+
+    /// Tells a client that none of its methods is running, so that it does not suspect one of
+    /// hanging this leader. The id 0 keeps this from counting as a receipt, which would reset the
+    /// client's backoff.
+    pub(super) fn decline(&mut self, client: NodeId, session: SessionRef) {
+        let session = SessionRef { id: 0, ..session };
+        self.out.push((client, Body::Received { session, next: 0, offset: 0 }));
     }
 
     /// A chunk of a large request arrived. Arguments of more than `max` bytes are refused.
@@ -346,14 +361,21 @@ impl Judge {
         self.answer(session, chunk.seq..=chunk.seq);
     }
 
-    /// Acknowledges the requests of a session that have arrived, and repeats the released verdicts
-    /// that the client has `asked` for: by repeating their requests, or by a message without any.
+    /// Acknowledges the requests of a session that have arrived, and repeats its verdicts.
     fn answer(&mut self, id: SessionId, asked: RangeInclusive<Seq>) {
         let Some(active) = self.active_sessions.0.get(&id) else { return };
         let offset = active.partial.as_ref().map_or(0, |partial| partial.data.len() as u64);
         let session = SessionRef { id, nonce: active.nonce };
         let received = Body::Received { session, next: active.next, offset };
         self.out.push((active.client, received));
+        self.repeat_verdicts(id, asked);
+    }
+
+    /// Repeats the released verdicts that the client has `asked` for: by repeating their requests,
+    /// or by a message without any.
+    fn repeat_verdicts(&mut self, id: SessionId, asked: RangeInclusive<Seq>) {
+        let Some(active) = self.active_sessions.0.get(&id) else { return };
+        let session = SessionRef { id, nonce: active.nonce };
         let wanted =
             active.verdicts.iter_from(asked.start()).take_while(|(seq, _)| asked.contains(seq));
         let released = wanted.filter(|(_, pending)| pending.released);

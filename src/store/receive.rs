@@ -10,8 +10,15 @@ use crate::order::Order;
 use crate::raft::{NodeId, Term};
 
 impl<S: Clone + PartialEq> Store<S> {
-    /// A message from another member, or from this node to itself.
-    pub fn handle_message(&mut self, order: &dyn Order, from: NodeId, message: Message) {
+    /// A message from another member, or from this node to itself. The sender runs this `version`
+    /// of the app.
+    pub fn handle_message(
+        &mut self,
+        order: &dyn Order,
+        from: NodeId,
+        version: u32,
+        message: Message,
+    ) {
         if message.term != order.term() {
             return self.decline(from, message.term, &message.body);
         }
@@ -33,7 +40,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 self.giving.asked.push(Asked { from, at, offset, snapshot });
             }
             Body::Seek => self.handle_seek(order, from),
-            body => self.handle_request(order, from, body),
+            body => self.handle_request(order, from, version, body),
         }
     }
 
@@ -60,7 +67,7 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 
     /// A client's message to the leader.
-    fn handle_request(&mut self, order: &dyn Order, from: NodeId, mut body: Body) {
+    fn handle_request(&mut self, order: &dyn Order, from: NodeId, version: u32, mut body: Body) {
         // A leader that does not know yet what is in its log would judge performs again that are in
         // it. The clients send their requests again.
         if self.leader.is_none() || !self.has_followed(order) {
@@ -78,6 +85,8 @@ impl<S: Clone + PartialEq> Store<S> {
         if !self.is_own_session(order, from, &body) {
             return;
         }
+        let is_compatible = self.is_compatible(version);
+        let sessions = &self.replica.tip_meta.sessions;
         let Some(Leader { judge, open_requests, close_requests, poll, .. }) = &mut self.leader
         else {
             return;
@@ -85,18 +94,21 @@ impl<S: Clone + PartialEq> Store<S> {
         match body {
             Body::Open { nonce } => open_requests.push((nonce, from)),
             Body::Close { session } => {
-                if self.replica.tip_meta.sessions.find(session).is_some() {
+                // An outdated page has forgotten its stored performs, and the next page needs their
+                // session.
+                if sessions.find(session).is_some() && (is_compatible || !session.returns()) {
                     close_requests.push(session);
                 }
             }
             Body::Perform { session, ack, first, requests } => {
-                let sessions = &self.replica.tip_meta.sessions;
-                judge.handle_perform(sessions, from, session, (ack, first), requests);
+                let numbers = (ack, first);
+                judge.handle_perform(sessions, (from, is_compatible), session, numbers, requests);
             }
+            Body::Chunk { session, .. } if !is_compatible => judge.decline(from, session),
             Body::Chunk { session, ack, seq, method, total, offset, data } => {
                 let chunk = Chunk { ack, seq, method, total, offset, data };
                 let max = self.config.action_bytes() as u64;
-                judge.handle_chunk(&self.replica.tip_meta.sessions, from, session, chunk, max);
+                judge.handle_chunk(sessions, from, session, chunk, max);
             }
             Body::Read { id } => judge.handle_read(from, id),
             // The hashes that have arrived must not make way for one of another check.

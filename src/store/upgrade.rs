@@ -79,6 +79,15 @@ impl<S: Clone + PartialEq> Store<S> {
         relation == Relation::Current || (relation == Relation::Outdated && self.judges_outdated())
     }
 
+    /// Whether this node accepts method calls from a client of this version. A node only ever runs
+    /// methods on a state of its own version, so the answer is the same before its migration.
+    ///
+    /// The relay performs for the HTTP API as a [`CARETAKER`], and a caretaker that leads runs nothing.
+    pub(super) fn is_compatible(&self, version: u32) -> bool {
+        let own = self.config.version;
+        version == own || [version, own].contains(&CARETAKER) || made(Mistake::OldPerformJudged)
+    }
+
     pub(super) fn judges_outdated(&self) -> bool {
         made(Mistake::OutdatedJudges) && self.config.version != CARETAKER
     }

@@ -180,7 +180,7 @@ fn a_leader_that_was_lost_while_it_was_busy_says_so_when_performs_reach_it() {
     let performs = performs.count();
     assert!(performs > 0);
     for packet in packets {
-        cluster.handle(first, conflux::node::Input::Receive { from: 5, packet });
+        cluster.handle(first, conflux::node::Input::Receive { from: 5, version: 1, packet });
     }
     let nothing = |(from, to, body): &&(u64, u64, Body)| {
         let has_nothing = matches!(body, Body::Received { next: 0, offset: 0, .. });

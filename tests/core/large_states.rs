@@ -168,7 +168,7 @@ fn a_follower_acknowledges_an_entry_before_it_reduces_it() {
     let now = cluster.now;
     let follower = cluster.nodes.get_mut(&2).expect("it runs");
     let packet = packets.borrow_mut().remove(0);
-    let output = follower.node.handle(now, Input::Receive { from: 1, packet }, None);
+    let output = follower.node.handle(now, Input::Receive { from: 1, version: 1, packet }, None);
     assert!(output.call.is_none() && output.send.is_empty(), "{output:?}");
     let output = follower.node.handle(now, Input::Persisted(output.persist[0].seq), None);
     assert!(matches!(output.send[..], [(1, Packet::Raft(_))]));

@@ -57,7 +57,7 @@ fn follow(node: &mut Pair, commands: &[Command]) -> Output<State> {
     let (prev, commit) = (Position::default(), entries.len() as u64);
     let body = Body::Append { prev, commit, round: 0, entries, wants: Wants::Reply };
     let packet = Packet::Raft(raft::Message { term: 1, body });
-    handle(node, Input::Receive { from: 2, packet })
+    handle(node, Input::Receive { from: 2, version: 1, packet })
 }
 
 /// Applies an entry and asks for a read. Returns the number of the read.
@@ -76,7 +76,7 @@ fn read(node: &mut Pair) -> u64 {
 /// The leader answers the read with this number. Returns what is settled.
 fn read_at(node: &mut Pair, id: u64) -> Vec<Settled> {
     let message = Message { term: 1, body: store::Body::ReadAt { id, index: 1 } };
-    let _ = handle(node, Input::Receive { from: 2, packet: Packet::Store(message) });
+    let _ = handle(node, Input::Receive { from: 2, version: 1, packet: Packet::Store(message) });
     node.1.take_settled()
 }
 
@@ -130,7 +130,7 @@ fn a_follower_stays_quiesced_until_a_perform_or_a_read_waits() {
         let body = Body::Append { prev, commit: 0, round: 0, entries: vec![], wants };
         let packet = Packet::Raft(raft::Message { term: 1, body });
         let is_quiesced = |(node, _): &Pair| node.raft().is_some_and(raft::Raft::is_quiesced);
-        let _ = handle(&mut node, Input::Receive { from: 2, packet });
+        let _ = handle(&mut node, Input::Receive { from: 2, version: 1, packet });
         assert!(is_quiesced(&node));
         let _ = handle(&mut node, Input::Tick);
         assert!(is_quiesced(&node), "nothing waits");
@@ -327,7 +327,7 @@ fn a_leader_judges_nothing_before_it_has_followed_its_log() {
     };
     let ask = |rig: &mut Rig| {
         let packet = Packet::Store(Message { term, body: body() });
-        rig.handle(Input::Receive { from: 3, packet });
+        rig.handle(Input::Receive { from: 3, version: 1, packet });
     };
     ask(&mut rig);
     assert_eq!(rig.node.raft().expect("started").log().last().index, actions + 2, "a no-op");

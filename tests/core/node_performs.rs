@@ -43,7 +43,7 @@ fn take_sent(rig: &mut Rig) -> Vec<store::Body> {
 /// The leader, node 2, sends this store message.
 fn receive_from_leader(rig: &mut Rig, body: store::Body) {
     let packet = Packet::Store(Message { term: 1, body });
-    rig.handle(Input::Receive { from: 2, packet });
+    rig.handle(Input::Receive { from: 2, version: 1, packet });
 }
 
 /// The node must have sent nothing but a probe. Returns what it sends once that is answered.
@@ -72,7 +72,7 @@ fn leader_with_client(limit: fn(&mut store::Config)) -> (Rig, SessionRef) {
     rig.receive(2, 1, Body::VoteReply { granted: true });
     accept_all(&mut rig);
     let packet = Packet::Store(Message { term: 1, body: store::Body::Open { nonce: 33 } });
-    rig.handle(Input::Receive { from: 3, packet });
+    rig.handle(Input::Receive { from: 3, version: 1, packet });
     accept_all(&mut rig);
     let id = rig.node.store().sessions().with_nonce(33).expect("it is open");
     rig.sent.clear();
@@ -263,7 +263,7 @@ fn a_perform_in_chunks_is_assembled_once() {
         let (method, data) = ("add".to_string(), Blob::from(data));
         let body = store::Body::Chunk { session, ack: 1, seq, method, total, offset, data };
         let packet = Packet::Store(Message { term: 1, body });
-        rig.handle(Input::Receive { from: 3, packet });
+        rig.handle(Input::Receive { from: 3, version: 1, packet });
         let received = take_sent(rig).into_iter().find_map(|body| match body {
             store::Body::Received { next, offset, .. } => Some((next, offset)),
             _ => None,
@@ -292,7 +292,7 @@ fn verdicts_are_sent_after_leadership_is_confirmed_in_messages_of_limited_size()
     let requests = vec![request; 5];
     let body = store::Body::Perform { session, ack: 1, first: 1, requests };
     let packet = Packet::Store(Message { term: 1, body });
-    rig.handle(Input::Receive { from: 3, packet });
+    rig.handle(Input::Receive { from: 3, version: 1, packet });
     let round = rig.sent.iter().rev().find_map(|(_, packet)| match packet {
         Packet::Raft(raft::Message { body: Body::Append { round, .. }, .. }) => Some(*round),
         _ => None,
@@ -324,7 +324,7 @@ fn a_closing_node_closes_its_session() {
     let (mut rig, session) = leader_with_client(|_| ());
     let close = store::Body::Close { session };
     let packet = Packet::Store(Message { term: 1, body: close });
-    rig.handle(Input::Receive { from: 3, packet });
+    rig.handle(Input::Receive { from: 3, version: 1, packet });
     assert!(rig.node.store().sessions().get(session.id).is_some(), "not before it is committed");
     accept_all(&mut rig);
     assert!(rig.node.store().sessions().get(session.id).is_none());
@@ -333,7 +333,7 @@ fn a_closing_node_closes_its_session() {
 /// A client's message to the leader, node 1.
 fn receive_from_client(rig: &mut Rig, body: store::Body) {
     let packet = Packet::Store(Message { term: 1, body });
-    rig.handle(Input::Receive { from: 3, packet });
+    rig.handle(Input::Receive { from: 3, version: 1, packet });
 }
 
 #[test]

@@ -243,7 +243,7 @@ fn a_command_of_a_later_release_counts_only_once_it_is_committed() {
     let wants = raft::Wants::Reply;
     let body = raft::Body::Append { prev, commit: prev.index, round: 0, entries, wants };
     let packet = Packet::Raft(raft::Message { term, body });
-    cluster.handle(3, Input::Receive { from: 1, packet });
+    cluster.handle(3, Input::Receive { from: 1, version: 1, packet });
     cluster.handle(1, Input::Transfer(Some(2)));
     cluster.run(1_000);
     assert_eq!((cluster.leader(), raft(&cluster, 3).index), (Some(2), prev.index + 1));

@@ -106,7 +106,7 @@ fn a_guest_has_one_session() {
     let mut opens = |nonce| {
         judge.requests.clear();
         let message = store::Message { term: 1, body: store::Body::Open { nonce } };
-        judge.handle(Input::Receive { from: 9, packet: Packet::Store(message) });
+        judge.handle(Input::Receive { from: 9, version: 1, packet: Packet::Store(message) });
         let proposed = judge.requests.iter().filter_map(|request| match request {
             ToRelay::Keeper(ToKeeper::Propose { entries, .. }) => Some(entries.clone()),
             _ => None,
@@ -131,7 +131,7 @@ fn nobody_performs_in_the_session_of_another_guest() {
         let session = store::SessionRef { id: 3, nonce: 5 };
         let body = store::Body::Perform { session, ack: 1, first: 1, requests: vec![request] };
         let packet = Packet::Store(store::Message { term: 1, body });
-        judge.handle(Input::Receive { from, packet });
+        judge.handle(Input::Receive { from, version: 1, packet });
         let is_proposal = |it: &ToRelay| matches!(it, ToRelay::Keeper(ToKeeper::Propose { .. }));
         judge.requests.iter().any(is_proposal)
     };
@@ -155,7 +155,7 @@ fn a_service_omits_only_the_receipt_of_a_single_small_perform() {
             let session = store::SessionRef { id: 3, nonce: 5 };
             let body = store::Body::Perform { session, ack: 1, first, requests };
             let packet = Packet::Store(store::Message { term: 1, body });
-            judge.handle(Input::Receive { from: 9, packet });
+            judge.handle(Input::Receive { from: 9, version: 1, packet });
             judge.sent.iter().any(|(_, packet)| {
                 matches!(packet, Packet::Store(it) if matches!(it.body, store::Body::Received { .. }))
             })
@@ -230,7 +230,7 @@ fn a_judge_promises_to_reduce_only_what_has_room() {
         let session = store::SessionRef { id: 3, nonce: 5 };
         let body = store::Body::Perform { session, ack: first, first, requests };
         let packet = Packet::Store(store::Message { term: 1, body });
-        let output = judge.node.handle(0, Input::Receive { from: 9, packet }, None);
+        let output = judge.node.handle(0, Input::Receive { from: 9, version: 1, packet }, None);
         assert!(matches!(output.call, Some(store::Call::Judge { .. })));
         let promised = judge.node.store().accepted_bytes(judge.node.order().expect("it runs"));
         let judged = store::Return::Judged(Ok(Some(vec![b'x'; action].into())));
@@ -326,7 +326,7 @@ fn what_a_guest_was_told_of_entries_that_a_restored_log_lacks_settles_nothing() 
     let failed = store::Verdict::Failed(store::Failure::new("LOST", "judged in the lost log"));
     let body = store::Body::Verdicts { session, verdicts: vec![(1, 9, failed)] };
     let packet = Packet::Store(store::Message { term: 1, body });
-    guest.handle(Input::Receive { from: 9, packet });
+    guest.handle(Input::Receive { from: 9, version: 1, packet });
     let asked = |guest: &Guest| {
         let number = |request: &ToRelay| match request {
             ToRelay::Keeper(ToKeeper::Confirm { number }) => Some(*number),

@@ -37,7 +37,7 @@ impl Server {
     fn receive(&mut self, ack: u64, requests: Vec<Request>) {
         let body = Body::Perform { session: SESSION, ack, first: ack, requests };
         let packet = Packet::Store(Message { term: 1, body });
-        self.judge.handle(Input::Receive { from: USER, packet });
+        self.judge.handle(Input::Receive { from: USER, version: 1, packet });
         self.store();
     }
 

@@ -312,7 +312,10 @@ impl Agent {
                     }
                     self.feed(Input::Relay(message));
                 }
-                Message::Node(packet) => self.feed(Input::Receive { from, packet }),
+                // An agent never judges, so the sender's version does not matter.
+                Message::Node(packet) => {
+                    self.feed(Input::Receive { from, version: CARETAKER, packet })
+                }
                 _ => {}
             }
         }

@@ -216,7 +216,7 @@ impl Page {
         let commit = last + entries.len() as u64;
         let body = raft::Body::Append { prev, commit, round: 0, entries, wants: Wants::Reply };
         let packet = Packet::Raft(raft::Message { term: leader.term(), body });
-        self.feed(now, Input::Receive { from: 1, packet });
+        self.feed(now, Input::Receive { from: 1, version: 1, packet });
     }
 
     /// Starts the node, with the leader's state if it `is_compacted`.
@@ -238,9 +238,9 @@ impl Page {
 
     /// A message arrives at the leader, and perhaps the answers here.
     fn deliver(&mut self, now: Time, leader: &mut Node<Runs>, message: Message, is_answered: bool) {
-        let input = Input::Receive { from: self.id, packet: Packet::Store(message) };
+        let input = Input::Receive { from: self.id, version: 1, packet: Packet::Store(message) };
         for answer in feed(leader, ELECTED, input, None).into_iter().filter(|_| is_answered) {
-            self.feed(now, Input::Receive { from: 1, packet: Packet::Store(answer) });
+            self.feed(now, Input::Receive { from: 1, version: 1, packet: Packet::Store(answer) });
         }
     }
 

@@ -113,16 +113,23 @@ impl Endpoint {
 impl Frame {
     /// The frame on the wire; `None` for a text message.
     pub(super) fn encode(&self) -> Option<Blob> {
-        fn write(from: GuestId, to: GuestId, message: &impl serde::Serialize) -> Option<Blob> {
-            let mut writer = FrameWriter::new(Header { cluster: 0, set: 0, from, to, version: 0 });
+        fn write(
+            (from, to, version): (GuestId, GuestId, u32),
+            message: &impl serde::Serialize,
+        ) -> Option<Blob> {
+            let mut writer = FrameWriter::new(Header { cluster: 0, set: 0, from, to, version });
             writer.push(message);
             writer.finish().pop().map(Blob::from)
         }
         match self.clone() {
-            Self::ToRelay(message) => write(0, 0, &message),
-            Self::FromRelay(message) => write(0, 0, &transport::Message::Relay(message)),
-            Self::Packet { from, to, packet } => write(from, to, &transport::Message::Node(packet)),
-            Self::Presence(from, it) => write(from, EVERYONE, &transport::Message::Presence(it)),
+            Self::ToRelay(message) => write((0, 0, 0), &message),
+            Self::FromRelay(message) => write((0, 0, 0), &transport::Message::Relay(message)),
+            Self::Packet { from, to, version, packet } => {
+                write((from, to, version), &transport::Message::Node(packet))
+            }
+            Self::Presence(from, it) => {
+                write((from, EVERYONE, 0), &transport::Message::Presence(it))
+            }
             Self::Bytes(bytes) => Some(bytes),
             Self::Ask | Self::Answer => None,
         }
@@ -130,7 +137,7 @@ impl Frame {
 
     /// The messages of a frame for this side.
     pub(super) fn decode(bytes: &Blob, receiver: Side) -> Vec<Self> {
-        let (Header { from, to, .. }, messages) =
+        let (Header { from, to, version, .. }, messages) =
             wire::open(bytes.as_slice(), usize::MAX).expect("a frame");
         if receiver == Side::Relay && to == 0 {
             return wire::decode(messages)
@@ -141,7 +148,7 @@ impl Frame {
         }
         let convert = |message| match message {
             transport::Message::Relay(message) => Self::FromRelay(message),
-            transport::Message::Node(packet) => Self::Packet { from, to, packet },
+            transport::Message::Node(packet) => Self::Packet { from, to, version, packet },
             transport::Message::Presence(message) => Self::Presence(from, message),
             other => panic!("nobody has sent {other:?}"),
         };

@@ -143,6 +143,7 @@ impl World {
         };
         let packet = Packet::Store(Message { term, body });
         note!(self, "{} forges {packet:?}", self.name(own));
-        self.send(page, Frame::Packet { from, to, packet });
+        let version = self.pages[page].machine.version;
+        self.send(page, Frame::Packet { from, to, version, packet });
     }
 }

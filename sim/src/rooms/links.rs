@@ -21,6 +21,7 @@ pub(super) enum Frame {
     Packet {
         from: GuestId,
         to: GuestId,
+        version: u32,
         packet: Packet,
     },
     /// A guest's cursor.

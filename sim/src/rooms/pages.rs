@@ -262,10 +262,10 @@ impl World {
                 }
                 self.feed(page, node::Input::Relay(message))
             }
-            Frame::Packet { from, packet, .. } => {
+            Frame::Packet { from, version, packet, .. } => {
                 let (sender, to) = (self.name(from), self.name(self.pages[page].user.id));
                 note!(self, "{sender} → {to}: {packet:?}");
-                self.feed(page, node::Input::Receive { from, packet })
+                self.feed(page, node::Input::Receive { from, version, packet })
             }
             Frame::Presence(from, message) => {
                 self.pages[page].cursors.insert(from, message.count);
@@ -366,10 +366,11 @@ impl World {
                     .iter()
                     .try_for_each(|(_, it)| crate::invariants::look_at_verdicts(order, it))?;
             }
-            let id = self.pages[page].user.id;
+            let (id, version) = (self.pages[page].user.id, self.pages[page].machine.version);
             let requests = output.requests.into_iter().map(Frame::ToRelay);
             let packets = output.send.into_iter();
-            let packets = packets.map(|(to, packet)| Frame::Packet { from: id, to, packet });
+            let packets =
+                packets.map(|(to, packet)| Frame::Packet { from: id, to, version, packet });
             for frame in requests.chain(packets) {
                 if !self.page_lives(page) {
                     return Ok(());

@@ -192,7 +192,8 @@ impl World {
             let invariants = &mut self.clusters[membership.cluster].1;
             invariants.send(membership.number, to, message, &p.disk)?;
         }
-        let header = Header { cluster: 1, set: hash, from: own, to: nonce, version: 1 };
+        let version = self.versions[process];
+        let header = Header { cluster: 1, set: hash, from: own, to: nonce, version };
         self.post(process, peer, header, Message::Node(packet));
         Ok(())
     }

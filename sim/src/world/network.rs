@@ -186,7 +186,10 @@ impl World {
                     return Ok(());
                 }
                 let settled = self.settled_term(to, number, &packet);
-                self.feed(to, node::Input::Receive { from: number, packet })?;
+                self.feed(
+                    to,
+                    node::Input::Receive { from: number, version: header.version, packet },
+                )?;
                 let raft = self.processes[to].node.raft().filter(|_| self.is_current(to, start));
                 match raft {
                     Some(raft) if settled.is_some_and(|term| raft.term() > term) => {

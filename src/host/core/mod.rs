@@ -342,9 +342,10 @@ impl<S: Clone + PartialEq> Host<S> {
                 let nodes = Nodes(&self.nodes, self.waiting());
                 let (route, actions) = self.cluster.route(&header, &packet, &nodes);
                 if let Some(route) = route {
+                    let (from, version) = (route.from, header.version);
                     let input = match self.precedes_performs(&header, &packet) {
-                        true => node::Input::ReceiveOpen { from: route.from, packet },
-                        false => node::Input::Receive { from: route.from, packet },
+                        true => node::Input::ReceiveOpen { from, version, packet },
+                        false => node::Input::Receive { from, version, packet },
                     };
                     self.queue.push_front(Work::Node(route.to, input));
                 }

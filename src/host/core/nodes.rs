@@ -226,7 +226,9 @@ impl<S: Clone + PartialEq> Host<S> {
     fn send(&mut self, from: NodeId, packets: Vec<(NodeId, Packet)>) {
         for (to, packet) in packets {
             if self.nodes.contains_key(&to) {
-                self.queue.push_back(Work::Node(to, node::Input::Receive { from, packet }));
+                let version = self.settings.store.version;
+                self.queue
+                    .push_back(Work::Node(to, node::Input::Receive { from, version, packet }));
             } else {
                 let address = self.cluster.address(from, to, self.own().and_then(Node::raft));
                 self.post(address, &Message::Node(packet));

@@ -65,7 +65,8 @@ type Loses = Box<dyn FnMut(NodeId, NodeId, &Packet) -> bool>;
 pub struct Cluster {
     pub now: Time,
     pub nodes: BTreeMap<NodeId, Member>,
-    pub network: VecDeque<(NodeId, NodeId, Packet)>,
+    /// The sender, its version, the receiver and the packet.
+    pub network: VecDeque<(NodeId, u32, NodeId, Packet)>,
     /// Pairs of nodes (sender and receiver) between which messages are lost.
     pub cut: BTreeSet<(NodeId, NodeId)>,
     /// Nodes that do nothing. What is sent to them is lost.
@@ -270,7 +271,8 @@ impl Cluster {
     /// Delivers a message to a node's store as if another node had sent it in the receiver's term.
     pub fn forge(&mut self, from: NodeId, to: NodeId, body: Body) {
         let message = Message { term: self.term(to), body };
-        self.handle(to, Input::Receive { from, packet: Packet::Store(message) });
+        let version = self.config.version;
+        self.handle(to, Input::Receive { from, version, packet: Packet::Store(message) });
     }
 
     /// A member asks the leader for a check, and it comes.
@@ -324,7 +326,7 @@ impl Cluster {
                 }
                 let is_lost = self.cut.contains(&(id, to)) || (self.loses)(id, to, &packet);
                 if !is_lost {
-                    self.network.push_back((id, to, packet));
+                    self.network.push_back((id, member.node.store().version(), to, packet));
                 }
             }
         }
@@ -333,9 +335,9 @@ impl Cluster {
     /// Delivers all messages, and what follows from them, until there are none.
     pub fn deliver_all(&mut self) {
         let mut steps = 0;
-        while let Some((from, to, packet)) = self.network.pop_front() {
+        while let Some((from, version, to, packet)) = self.network.pop_front() {
             if !self.frozen.contains(&to) {
-                self.handle(to, Input::Receive { from, packet });
+                self.handle(to, Input::Receive { from, version, packet });
             }
             steps += 1;
             assert!(steps < 100_000, "the nodes never get quiet");

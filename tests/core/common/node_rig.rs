@@ -119,7 +119,11 @@ impl Rig {
     }
 
     pub fn receive(&mut self, from: u64, term: u64, body: Body) {
-        self.handle(Input::Receive { from, packet: Packet::Raft(raft::Message { term, body }) });
+        self.handle(Input::Receive {
+            from,
+            version: 1,
+            packet: Packet::Raft(raft::Message { term, body }),
+        });
     }
 
     pub fn perform(&mut self, ticket: u64, method: &str, args: &str) {
@@ -157,7 +161,11 @@ impl Rig {
         for (_, packet) in self.sent.clone() {
             if let Packet::Store(store::Message { body: store::Body::Read { id }, .. }) = packet {
                 let message = store::Message { term, body: store::Body::ReadAt { id, index } };
-                self.handle(Input::Receive { from: leader, packet: Packet::Store(message) });
+                self.handle(Input::Receive {
+                    from: leader,
+                    version: 1,
+                    packet: Packet::Store(message),
+                });
             }
         }
     }

@@ -106,7 +106,10 @@ export const createHooks = (context) => {
     },
     nothing: (ticket) => context.tickets.settle(ticket, null),
     failed: (ticket, code, message) => {
-      const error = withApplied(fail(code, message), context.core.status().phase === 'refused')
+      // With `offline`, the next page may send it.
+      const mayBeStored = code === 'OUTDATED' && Boolean(context.options.offline)
+      const hasStopped = context.core.status().phase === 'refused'
+      const error = withApplied(fail(code, message), hasStopped || mayBeStored)
       // The core and other nodes know only its text. Here it also says where in the user's code it
       // was thrown.
       if (machine.thrown?.message === message) error.cause = machine.thrown

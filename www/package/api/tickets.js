@@ -130,7 +130,7 @@ export class Tickets {
     const isStored = ticket < this.storedBefore && this.performs.has(ticket)
     if (error && isStored && INTERRUPTIONS.includes(error.code ?? '')) {
       // A copy, because performs that are not stored may get the same error.
-      error = withApplied(Object.assign(new Error(error.message), error))
+      error = withApplied(Object.assign(new Error(error.message), error), true)
       this.stored.add(error)
     }
     const joined = this.#joined.get(ticket)
