@@ -12,6 +12,8 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/conformance.test.mjs",
     // Rooms and fixed clusters through an app's releases.
     "tests/relay/app-life.test.mjs",
+    // Pages that perform during a release.
+    "tests/relay/old-performs.test.mjs",
     // In real tabs. `user` has the frameworks, text fields, saving and app updates, and
     // `own-server` has `createServer`, effects and files. `oracle` has each framework's `useShared`.
     "tests/browser/user.test.mjs",

@@ -13,6 +13,7 @@ use crate::releases;
 // These have stages of their own.
 const RELEASES: &[&str] = &[
     "browser/mixed-releases.",
+    "browser/old-pages.",
     "node/document-releases.",
     "node/merge-releases.",
     "node/room-releases.",

@@ -1,0 +1,151 @@
+// A page that is open during a release sends a card before it has seen the migration. The page runs
+// this build or an earlier release, and the judge runs this build.
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { readFile } from 'node:fs/promises'
+import http from 'node:http'
+import path from 'node:path'
+import { after, describe, it } from 'node:test'
+import { packageDir } from '../node/support.mjs'
+import { appServer, siteOf } from '../relay/app-server.mjs'
+import { folderWith } from '../relay/support.mjs'
+import { release } from '../releases.mjs'
+import { closePage, launch, openContext, openPage } from './support.mjs'
+
+const browser = await launch()
+after(() => browser.close())
+
+const CURRENT = { name: 'current', packageDir }
+const BUILDS = [CURRENT, release('430e2c1')]
+const TYPES = { '.js': 'text/javascript', '.wasm': 'application/wasm' }
+
+/** The app's options. Version 2 gives each card `tags`. Pages get this function as source. */
+const appOf = (kind, version) => {
+  const tag = (card) => ({ ...card, tags: [] })
+  const release = version === 2 && { version, migrate: ({ cards }) => ({ cards: cards.map(tag) }) }
+  if (kind === 'document') return { initial: { cards: [] }, ...release }
+  return {
+    methods: { add: (card) => card },
+    reduce: (state = { cards: [] }, card) => (card ? { cards: [...state.cards, card] } : state),
+    ...release,
+    ...(release && { migratePerform: (name, args) => [name, args.map(tag)] }),
+  }
+}
+
+/** Serves a blank page, and each build under its name. */
+const listen = async (t, port = 0) => {
+  const web = http.createServer(async ({ url }, response) => {
+    const [, name, file] = url.split('/')
+    const folder = BUILDS.find((build) => build.name === name)?.packageDir
+    response.setHeader('content-type', TYPES[path.extname(url)] ?? 'text/html')
+    response.end(folder ? await readFile(path.join(folder, file)) : '<!doctype html>')
+  })
+  await once(web.listen(port, '127.0.0.1'), 'listening')
+  t.after(() => web.close().closeAllConnections())
+  return web
+}
+
+/** Opens a page with the globals `node`, `add(id)`, `cards()`, `rejected` and `leave()`. */
+const open = async (context, site, build, kind, version, options) => {
+  const page = await openPage(context, site)
+  await page.evaluate(`globalThis.app = (${appOf})('${kind}', ${version}); null`)
+  await page.evaluate(
+    async ([build, kind, { room, ...options }]) => {
+      const rejected = []
+      const channel = room ? { url: `${location.origin}/conflux`, room } : { name: 'broadcast' }
+      if (kind === 'document') {
+        const { createShared } = await import(`/${build}/shared.js`)
+        const onRejected = ({ code }) => rejected.push(code)
+        const where = room ? { room, channel: { url: channel.url } } : { name: 'board' }
+        const board = createShared({ ...globalThis.app, ...where, ...options, onRejected })
+        await board.ready()
+        const add = (id) => board.set('cards', (cards) => [...cards, { id }])
+        const [cards, leave] = [() => board.get().cards, () => board.close()]
+        Object.assign(globalThis, { node: board.node, add, cards, rejected, leave })
+      } else {
+        const { default: conflux } = await import(`/${build}/browser.js`)
+        const where = room ? { channel } : { channel, cluster: 'board' }
+        const node = conflux({ ...globalThis.app, ...where, ...options })
+        node.on('rejected', ({ error }) => rejected.push(error.code))
+        await node.ready
+        const add = (id) => void node.perform('add', [{ id }]).catch(() => {})
+        const [cards, leave] = [() => node.getState().cards, () => node.close()]
+        Object.assign(globalThis, { node, add, cards, rejected, leave })
+      }
+    },
+    [build.name, kind, options],
+  )
+  return page
+}
+
+const SETTLED = 'new Promise(setTimeout).then(() => node.settled()).then(() => {})'
+const OUTDATED = "node.status().phase === 'outdated' && node.status().pending === 0"
+const tagged = (...ids) => ids.map((id) => ({ id, tags: [] }))
+
+/** The page adds a card while its server restarts with version 2, and is the first to reconnect. */
+const restartServer = async (t, build, kind, offline) => {
+  const [context, data] = [await openContext(t, browser), path.join(folderWith(), 'data')]
+  const deploy = async (version, port) => {
+    const app = appOf(kind, version)
+    const server = await appServer(t, {
+      ...(kind === 'document' ? { shared: app, methods: undefined, reduce: undefined } : app),
+      data,
+      authorize: () => ({ sub: 'ann', role: 'write' }),
+    })
+    const web = await listen(t, port)
+    server.attach(web)
+    return { server, web }
+  }
+  const first = await deploy(1)
+  const [site, { port }] = [siteOf(first.web), first.web.address()]
+  const options = { room: 'board', offline }
+  const old = await open(context, site, build, kind, 1, options)
+  await old.evaluate(`add('before'); ${SETTLED}`)
+  await first.server.close()
+  first.web.close().closeAllConnections()
+  await old.waitForFunction('!node.status().connected')
+  await old.evaluate("add('during')")
+  const { server } = await deploy(2, port)
+  await old.waitForFunction(OUTDATED)
+  assert.deepEqual((await server.read('board')).state.cards, tagged('before'))
+  return { old, server, next: () => open(context, site, CURRENT, kind, 2, options) }
+}
+
+for (const build of BUILDS) {
+  describe(`a page of the build ${build.name}`, { skip: build.skip }, () => {
+    for (const kind of ['document', 'reducer']) {
+      it(`gets OUTDATED for a ${kind} without \`offline\``, async (t) => {
+        const { old } = await restartServer(t, build, kind, false)
+        await old.waitForFunction('rejected.length > 0')
+        assert.deepEqual(await old.evaluate('rejected'), ['OUTDATED'])
+      })
+
+      it(`leaves the offline work of a ${kind} to the next page`, async (t) => {
+        const { old, server, next } = await restartServer(t, build, kind, true)
+        assert.deepEqual(await old.evaluate('leave().then(() => rejected)'), [])
+        await closePage(old)
+        const page = await next()
+        await page.waitForFunction('cards().length > 1 || rejected.length > 0')
+        assert.deepEqual(await page.evaluate(`${SETTLED}.then(() => rejected)`), [])
+        assert.deepEqual((await server.read('board')).state.cards, tagged('before', 'during'))
+      })
+
+      it(`gets OUTDATED for a ${kind} when a newer tab takes over`, async (t) => {
+        const [context, site] = [await openContext(t, browser), siteOf(await listen(t))]
+        const old = await open(context, site, build, kind, 1, {})
+        await old.evaluate(`add('before'); ${SETTLED}`)
+        await old.evaluate(`{
+          const stop = node.on('leader', () => {
+            const { id, leaderId } = node.status()
+            if (leaderId && leaderId !== id) stop(), add('during')
+          })
+        }`)
+        const page = await open(context, site, CURRENT, kind, 2, {})
+        await old.waitForFunction(OUTDATED)
+        assert.deepEqual(await page.evaluate('node.read().then(cards)'), tagged('before'))
+        await old.waitForFunction('rejected.length > 0')
+        assert.deepEqual(await old.evaluate('rejected'), ['OUTDATED'])
+      })
+    }
+  })
+}
