@@ -8,7 +8,7 @@ use crate::common::raft_cluster::Disk;
 use conflux::client::Outcome;
 use conflux::node::{Input, Packet};
 use conflux::raft::{self, NodeId, Payload, Position};
-use conflux::store::{Body, CARETAKER, Fault};
+use conflux::store::{Body, CARETAKER, Fault, Request, SessionRef, session_nonce};
 
 /// A cluster of three nodes of version 1 that has stopped, and the disks of its nodes.
 fn stopped(actions: &[&str]) -> (Cluster, Vec<(NodeId, Disk)>) {
@@ -226,6 +226,133 @@ fn performs_end_also_when_only_nodes_with_older_code_are_left() {
     cluster.run(5_000);
     assert!(cluster.leader().is_some());
     assert_eq!(cluster.node(3).code(ticket), Some("OUTDATED"), "it has not run, and will not");
+}
+
+/// Node 3 has version 1 and gets no entries, so it does not know that leader 1 has migrated the state.
+fn unaware() -> Cluster {
+    let mut cluster = Cluster::of(3);
+    cluster.append(3, "a");
+    cluster.loses = Box::new(|_, to, packet| {
+        let Packet::Raft(message) = packet else { return false };
+        to == 3
+            && matches!(&message.body, raft::Body::Append { entries, .. } if !entries.is_empty())
+    });
+    cluster.config.version = 2;
+    cluster.restart(1);
+    cluster.run(5_000);
+    assert_eq!((cluster.leader(), cluster.node(1).node.store().release()), (Some(1), Some(2)));
+    cluster
+}
+
+/// How many messages with a method call node 3 has sent.
+fn calls_sent(cluster: &Cluster) -> usize {
+    let has_call = |body: &Body| match body {
+        Body::Perform { requests, .. } => requests.iter().any(|it| it.method.is_some()),
+        body => matches!(body, Body::Chunk { .. }),
+    };
+    cluster.sent.iter().filter(|(from, _, body)| *from == 3 && has_call(body)).count()
+}
+
+#[test]
+fn a_leader_runs_no_method_for_an_older_version_and_accepts_its_withdrawal() {
+    for size in [1, 300_000] {
+        let mut cluster = unaware();
+        let ticket = cluster.perform(3, "append", &"b".repeat(size));
+        cluster.run(1_000);
+        assert!(calls_sent(&cluster) > 0);
+        assert_eq!(cluster.node(3).outcome(ticket), None);
+        assert_eq!(cluster.machine(1).judged, 0);
+        cluster.lose_nothing();
+        cluster.run(5_000);
+        assert_eq!(cluster.node(3).code(ticket), Some("OUTDATED"));
+        assert_eq!(cluster.node(1).state(), ["a"]);
+    }
+}
+
+#[test]
+fn a_declined_perform_backs_off_and_is_not_blamed_for_lost_leaders() {
+    let mut cluster = unaware();
+    let ticket = cluster.perform(3, "append", "b");
+    cluster.run(20_000);
+    cluster.sent.clear();
+    cluster.run(20_000);
+    assert!((1..=5).contains(&calls_sent(&cluster)), "{} calls", calls_sent(&cluster));
+    for _ in 0..10 {
+        cluster.restart(1);
+        cluster.run(5_000);
+    }
+    cluster.run(60_000);
+    assert_eq!(cluster.node(3).outcome(ticket), None);
+}
+
+#[test]
+fn a_perform_of_another_version_leaves_its_number_and_its_session_to_the_next_page() {
+    let mut cluster = Cluster::of(3);
+    cluster.config.version = 2;
+    (1..=3).for_each(|id| cluster.restart(id));
+    cluster.run(10_000);
+    let leader = cluster.leader().expect("a leader");
+    let from = leader % 3 + 1;
+    let nonce = session_nonce(7, true);
+    cluster.forge(from, leader, Body::Open { nonce });
+    cluster.run(100);
+    let id = cluster.node(leader).node.store().sessions().with_nonce(nonce).expect("open");
+    let session = SessionRef { id, nonce };
+    let chunk = |offset, data: &str| {
+        let (method, data) = ("append".into(), data.into());
+        Body::Chunk { session, ack: 1, seq: 1, method, total: 6, offset, data }
+    };
+    let requests = vec![Request { method: Some("append".into()), args: "old".into() }];
+    let perform = Body::Perform { session, ack: 1, first: 1, requests };
+    for version in [1, 3] {
+        cluster.config.version = version;
+        for body in [chunk(0, "old"), perform.clone(), Body::Close { session }] {
+            cluster.forge(from, leader, body);
+        }
+    }
+    cluster.run(100);
+    cluster.config.version = 2;
+    cluster.forge(from, leader, chunk(0, "new"));
+    cluster.forge(from, leader, chunk(3, "new"));
+    cluster.run(100);
+    assert_eq!(cluster.state(), ["newnew"]);
+}
+
+#[test]
+fn a_stored_perform_resolves_if_the_snapshot_of_a_newer_version_has_it() {
+    let mut cluster = Cluster::with(3, |cluster| cluster.config.compact_bytes = 2_000);
+    cluster.nodes.get_mut(&3).expect("a node").client.keep();
+    let perform = |cluster: &mut Cluster, action| {
+        let ticket = cluster.perform(3, "append", action);
+        // The journal is written before the session opens, and again before it sends.
+        for _ in 0..3 {
+            let client = &mut cluster.nodes.get_mut(&3).expect("a node").client;
+            while let Some(record) = client.take_record() {
+                client.kept(record.journal, record.number);
+            }
+            cluster.handle(3, Input::Tick);
+            cluster.run(10);
+        }
+        ticket
+    };
+    perform(&mut cluster, "a");
+    cluster.run(1_000);
+    cluster.cut.extend([(1, 3), (2, 3)]);
+    let committed = perform(&mut cluster, "b");
+    cluster.cut.extend([(3, 1), (3, 2)]);
+    let unsent = perform(&mut cluster, "c");
+    cluster.config.version = 2;
+    (1..=2).for_each(|id| cluster.restart(id));
+    cluster.run(10_000);
+    (0..20).for_each(|_| cluster.append(1, &"x".repeat(400)));
+    cluster.run(5_000);
+    cluster.cut.clear();
+    cluster.run(10_000);
+    let member = cluster.node(3);
+    assert_eq!(member.state(), ["a"], "it has skipped the entry");
+    assert_eq!(member.outcome(committed), Some(&Outcome::Action("b".into())));
+    assert_eq!(member.code(unsent), Some("OUTDATED"));
+    assert_eq!(member.client.session(), None, "the next page needs that session");
 }
 
 #[test]

@@ -165,7 +165,7 @@ impl Cluster {
 
     /// A node crashes. Returns its disk.
     pub fn kill(&mut self, id: NodeId) -> Disk {
-        self.network.retain(|(_, to, _)| *to != id);
+        self.network.retain(|(_, _, to, _)| *to != id);
         self.nodes.remove(&id).expect("a node").disk
     }
 
@@ -268,7 +268,8 @@ impl Cluster {
         ticket
     }
 
-    /// Delivers a message to a node's store as if another node had sent it in the receiver's term.
+    /// Delivers a message to a node's store as if another node had sent it in the receiver's term,
+    /// with the version of `config`.
     pub fn forge(&mut self, from: NodeId, to: NodeId, body: Body) {
         let message = Message { term: self.term(to), body };
         let version = self.config.version;
