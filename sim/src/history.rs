@@ -8,10 +8,11 @@ use std::collections::BTreeSet;
 
 use conflux::client::{Outcome, Perform};
 use conflux::raft::Blob;
+use conflux::store::Call;
 use todc_utils::linearizability::history::{Action as Event, History as Events};
 use todc_utils::{Specification, WGLChecker};
 
-use crate::machine::{self, Method, OpId, VALUE};
+use crate::machine::{self, Args, Method, OpId, State, VALUE};
 
 /// How many operations of each register are checked, because the checker's time grows fast. That
 /// raises no false alarm: every prefix of a linearizable history is linearizable.
@@ -50,6 +51,8 @@ pub struct Op {
     pub process: usize,
     /// The client: each start of a process is another one.
     pub client: u16,
+    /// The app versions that may judge it: its client's, and those of pages that have converted it.
+    pub versions: Vec<u32>,
     /// The register.
     pub key: u8,
     /// The value that the client expected there.
@@ -64,9 +67,26 @@ pub struct Op {
 }
 
 impl Op {
-    /// One that is about to be called.
-    pub fn new(asked: Asked, process: usize, client: u16, key: u8, expected: u32) -> Self {
-        Self { asked, process, client, key, expected, called: 0, answered: None, committed: None }
+    /// One that is about to be called, by a client with this app version.
+    pub fn new(
+        asked: Asked,
+        process: usize,
+        (client, version): (u16, u32),
+        key: u8,
+        expected: u32,
+    ) -> Self {
+        let versions = vec![version];
+        Self {
+            asked,
+            process,
+            client,
+            versions,
+            key,
+            expected,
+            called: 0,
+            answered: None,
+            committed: None,
+        }
     }
 
     /// The perform with this number, as small as it can be and without a timeout; `None` for a read.
@@ -127,6 +147,27 @@ impl History {
     /// The operation with this number.
     pub fn op(&self, op: OpId) -> &Op {
         &self.ops[op as usize - 1]
+    }
+
+    /// A page of this app version has taken over a stored perform, which counts as converting it.
+    pub fn convert(&mut self, op: OpId, version: u32) {
+        self.ops[op as usize - 1].versions.push(version);
+    }
+
+    /// Checks a call of user code on a node of this app version.
+    ///
+    /// # Errors
+    /// When it runs the method of a perform that was made for another version.
+    pub fn check_version(&self, call: &Call<State>, version: u32) -> Result<(), String> {
+        let Call::Judge { args, .. } = call else { return Ok(()) };
+        let Args { op, .. } =
+            postcard::from_bytes(args.as_slice()).map_err(|why| why.to_string())?;
+        match &self.op(op).versions {
+            versions if versions.contains(&version) => Ok(()),
+            versions => {
+                Err(format!("op {op} of version {} is judged by version {version}", versions[0]))
+            }
+        }
     }
 
     /// How many operations were answered.
@@ -379,6 +420,7 @@ mod tests {
             asked: Asked::Perform(method),
             process: 0,
             client: 0,
+            versions: vec![1],
             key: 0,
             expected: 0,
             called: 0,

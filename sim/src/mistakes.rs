@@ -44,6 +44,7 @@ fn known_seed(mistake: Mistake) -> u64 {
         Mistake::DuplicateTruncates => 12,
         Mistake::FrozenKeepsLock => 16,
         Mistake::OldQuorum => 22,
+        Mistake::OldPerformJudged => 24,
         Mistake::VoteBeforeFormed => 34,
         Mistake::CommitClampedToTail | Mistake::DivergedLeads | Mistake::SnapshotUnconfirmed => 35,
         Mistake::OldJudgeAccepted => 65,

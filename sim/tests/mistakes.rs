@@ -33,6 +33,7 @@ fn every_known_mistake_is_found() {
     }
     if only.is_none() {
         a_failing_run_gets_smaller();
+        each_simulator_finds_a_perform_of_another_version();
         known_mistakes_break_what_the_docs_say();
     }
     assert!(missed.is_empty(), "not found within {SEEDS} seeds: {missed:?}");
@@ -62,6 +63,20 @@ fn a_failing_run_gets_smaller() {
     assert!(smaller.stats.events < failed.stats.events, "fewer events");
     assert!(smaller.faults.iter().count() < failed.faults.iter().count(), "fewer faults");
     assert!(smaller.nodes <= failed.nodes && !again.trace.is_empty());
+}
+
+/// `find` runs one simulator for each mistake, but this one concerns all three.
+fn each_simulator_finds_a_perform_of_another_version() {
+    let simulators: [fn(&Plan) -> Option<String>; 3] = [
+        |plan| run(plan).failure,
+        |plan| conflux_sim::tabs::run(plan).failure,
+        |plan| conflux_sim::rooms::run(plan).failure,
+    ];
+    make(Some(Mistake::OldPerformJudged));
+    let found = simulators.map(|run| (1..=SEEDS).find_map(|seed| run(&Plan::new(seed))));
+    make(None);
+    let is_detected = |it: &String| it.contains("is judged by version");
+    assert!(found.iter().all(|it| it.as_ref().is_some_and(is_detected)), "{found:?}");
 }
 
 /// Every link to the lab in the docs leads to something that breaks.

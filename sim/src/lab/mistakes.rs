@@ -52,7 +52,7 @@ const KNOWN: [(Mistake, &str); 29] = [
 
 /// The mistakes that only runs of the simulator show: with clusters that form, broken reducers and
 /// several versions of an application.
-const SELDOM: [(Mistake, &str); 7] = [
+const SELDOM: [(Mistake, &str); 8] = [
     (ResentOnTimer, "A client resends a write that is still on its way."),
     (VoteBeforeFormed, "A cluster starts before all its members have agreed on it."),
     (NeverWoken, "An idle node does not wake up when it is needed."),
@@ -60,6 +60,7 @@ const SELDOM: [(Mistake, &str); 7] = [
     (DivergedLeads, "A node becomes leader although it knows that its state is wrong."),
     (SnapshotUnconfirmed, "A node saves its state before other nodes have verified it."),
     (OutdatedJudges, "A node with old code runs methods on new data."),
+    (OldPerformJudged, "A leader runs an old version's perform on migrated data."),
 ];
 
 /// The mistakes that somebody can see in a browser and its tabs.

@@ -58,7 +58,7 @@ impl World {
         let it = &self.pages[page];
         let expected = it.node.store().provisional().register(key);
         self.stats.ops += 1;
-        let op = Op::new(asked, page, it.client, key, expected);
+        let op = Op::new(asked, page, (it.client, it.machine.version), key, expected);
         self.histories.iter_mut().map(|history| history.call(op.clone())).last().unwrap_or_default()
     }
 

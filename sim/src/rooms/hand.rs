@@ -56,7 +56,7 @@ impl World {
             self.tell(page, |_| words::SILENT.into());
             return Ok(());
         }
-        let op = Op::new(asked, page, it.client, key, expected);
+        let op = Op::new(asked, page, (it.client, it.machine.version), key, expected);
         let ids = self.histories.iter_mut().map(|history| history.call(op.clone()));
         let id = ids.last().unwrap_or_default();
         self.stats.ops += 1;

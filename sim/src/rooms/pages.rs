@@ -392,6 +392,7 @@ impl World {
                 }
                 self.check_performer(&call)?;
                 let page = &mut self.pages[page];
+                self.histories[0].check_version(&call, page.machine.version)?;
                 page.machine.provisional = page.node.store().provisional().clone();
                 next = Some(node::Input::Returned(call.run(&mut page.machine)));
             }

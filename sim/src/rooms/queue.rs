@@ -85,6 +85,7 @@ impl World {
                 journal.performs().map(|it| op(it).map(|it| it.op)).collect();
             let ops = ops.map_err(|error| format!("a page has stored nonsense: {error}"))?;
             it.asked.resume(now, (id, journal), 0, ops.iter().copied().map(u64::from));
+            ops.iter().for_each(|op| self.histories[0].convert(*op, it.machine.version));
             it.queue.inherited.extend(ops);
         }
         it.asked.hold(false);

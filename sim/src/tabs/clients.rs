@@ -44,7 +44,13 @@ impl World {
         let expected = tab.core.provisional().register(key);
         self.stats.ops += 1;
         self.history.incarnation = tab.incarnation;
-        self.history.call(Op::new(asked, at, tab.machine.client, key, expected))
+        self.history.call(Op::new(
+            asked,
+            at,
+            (tab.machine.client, tab.machine.version),
+            key,
+            expected,
+        ))
     }
 
     pub(super) fn perform(&mut self, at: usize, method: Method) -> Perform {

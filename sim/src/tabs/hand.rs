@@ -120,7 +120,13 @@ impl World {
             return Ok(());
         }
         self.history.incarnation = tab.incarnation;
-        let id = self.history.call(Op::new(asked, at, tab.machine.client, key, expected));
+        let id = self.history.call(Op::new(
+            asked,
+            at,
+            (tab.machine.client, tab.machine.version),
+            key,
+            expected,
+        ));
         self.stats.ops += 1;
         self.tell(at, |world| words::asked(id, world.history.op(id)));
         let perform = self.history.op(id).by_hand(id);

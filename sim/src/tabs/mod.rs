@@ -421,6 +421,7 @@ impl World {
                     return Ok(());
                 }
                 let tab = &mut self.tabs[at];
+                self.history.check_version(&call, tab.machine.version)?;
                 // A slow reducer makes new tabs wait for a check.
                 if self.plan.has_current_clients() && self.plan.seed % 2 == 1 {
                     tab.core.note_preview(5);

@@ -85,7 +85,7 @@ impl World {
         // Right, unless another client writes first.
         let expected = p.node.store().provisional().register(key);
         self.stats.ops += 1;
-        self.history.call(Op::new(asked, process, p.client, key, expected))
+        self.history.call(Op::new(asked, process, (p.client, p.machine.version), key, expected))
     }
 
     pub(super) fn perform(&mut self, process: usize, method: Method) -> Perform {

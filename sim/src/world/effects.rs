@@ -63,6 +63,7 @@ impl World {
                     return Ok(());
                 }
                 let p = &mut self.processes[process];
+                self.history.check_version(&call, p.machine.version)?;
                 p.machine.provisional = p.node.store().provisional().clone();
                 next = Some(node::Input::Returned(call.run(&mut p.machine)));
                 self.delay_user_code(process);

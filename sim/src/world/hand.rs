@@ -165,7 +165,7 @@ impl World {
             self.tell(process, |_| words::SILENT.into());
             return Ok(());
         }
-        let op = Op::new(asked, process, p.client, key, expected);
+        let op = Op::new(asked, process, (p.client, p.machine.version), key, expected);
         let id = self.history.call(op);
         self.stats.ops += 1;
         self.tell(process, |world| words::asked(id, world.history.op(id)));
