@@ -71,6 +71,8 @@ export class Machine {
    * it instead of a replay that cannot be undone, and `patience` is how long `close()` waits for each
    * answer, in ms. `sealer` has its keys. With `defersChanges` it saves changes later than other
    * actions. `reduceChange` replays those of an older version if the reducer is the app's own.
+   * A history uses the next two. `withoutMerge` drops the keys that edits use for items, and
+   * `unmigratedData` returns what a release leaves unchanged. It is absent if the app has `migrate`.
    * @type {{
    *   start?(node: AnyNode): void,
    *   found?(): unknown,
@@ -90,6 +92,8 @@ export class Machine {
    *   isChange?(action: unknown): boolean,
    *   defersChanges?: boolean,
    *   reduceChange?(state: any, change: unknown): unknown,
+   *   withoutMerge?(state: unknown): unknown,
+   *   unmigratedData?(state: unknown): unknown,
    *   migrateChanges?: import('../storage/journals/migration.js').MigrateChanges,
    *   load?(state: unknown): void,
    *   call?(node: AnyNode, name: string, args: unknown[]): void,

@@ -1,7 +1,9 @@
-// Finds the moments whose states may not be what users saw, because the reducer has changed.
+// Finds the moments whose states may not be what users saw, because the reducer has changed, or because
+// this page lacks the `migrate` that the room's server has run.
 //
-// A saved state is exact. The moments after it count as exact if their replay reaches the next saved
-// state or, after the last one, the node's own.
+// A saved state is exact, and so is a replay of an older version's changes. Other moments count as exact
+// if their replay reaches the next saved state or, after the last one, the node's own.
+import { fail } from '../common/errors.js'
 
 /** @import { NodeHost } from '../api/host.js' */
 /** @import { Place, Replay, Source } from './replay.js' */
@@ -26,6 +28,11 @@ export class Exactness {
    * @type {Map<number, Promise<boolean | undefined>>}
    */
   #misses = new Map()
+  /**
+   * Whether a release has changed the data, by the index of its first state.
+   * @type {Map<number, boolean>}
+   */
+  #releases = new Map()
 
   /**
    * @param {NodeHost} host
@@ -38,8 +45,44 @@ export class Exactness {
     this.#replay = replay
   }
 
+  /**
+   * Throws if this page has no `migrate`, and a release since the place has changed the data. In a
+   * cluster of tabs, no server can have one.
+   * @param {Place} place
+   */
+  async checkMigration(place) {
+    const { machine, tabs, options } = this.#host
+    const { unmigratedData } = machine.hooks
+    if (!unmigratedData || tabs || !this.#replay.isOld(place)) return
+    const { states } = this.#replay.outline
+    for (const [i, { index, version, gapAfter }] of states.entries()) {
+      if (index <= place.index || version <= states[i - 1]?.version || gapAfter > 0) continue
+      if (version > (options.version ?? 1)) return
+      if (!this.#releases.has(index))
+        this.#releases.set(index, await this.#changesData(index, unmigratedData))
+      if (this.#releases.get(index))
+        throw fail(
+          'MIGRATION_FAILED',
+          `this moment needs the \`migrate\` of version ${version}, which this page lacks`,
+        )
+    }
+  }
+
+  /**
+   * Compares the data before and after a release, if both can be computed.
+   * @param {number} index The first state of the release.
+   * @param {(state: unknown) => unknown} dataOf
+   */
+  async #changesData(index, dataOf) {
+    const [before, after] = [await this.#replay.to(index - 1), await this.#replay.to(index)]
+    if (!before || !after || before.isSubstitute) return false
+    return !isSame(dataOf(this.#replay.migrated(before)), dataOf(this.#replay.migrated(after)))
+  }
+
   /** @param {Place} place */
-  async isInexact({ index }) {
+  async isInexact(place) {
+    if (this.#replay.isOld(place)) return false
+    const { index } = place
     const { states } = this.#replay.outline
     const at = states.findLastIndex((saved) => saved.index <= index)
     const [from, next] = [states[at]?.index ?? index, states.at(at + 1)]

@@ -64,7 +64,7 @@ export const openHistory = async (given) => {
     throw fail('UNSUPPORTED', 'only a room on a relay and a cluster of tabs have a history')
   await node.ready
   const source = hasRelay
-    ? new RoomHistory(/** @type {WebsocketChannel} */ (host.channelOptions), host.machine)
+    ? new RoomHistory(/** @type {WebsocketChannel} */ (host.channelOptions))
     : new TabHistory(/** @type {TabHost} */ (host), () => recorders.get(node)?.flush())
   const history = new History(host, source)
   await history.goTo(Infinity)
@@ -84,9 +84,9 @@ class History {
   #exactness
   /**
    * What is shown. Without a moment it is the node's state when the history was opened.
-   * @type {Place | { state: unknown }}
+   * @type {unknown}
    */
-  #place
+  #state
   /**
    * A store's form of the state that was read last.
    * @type {{ of: unknown, state: unknown } | undefined}
@@ -122,7 +122,7 @@ class History {
     this.room = host.node.room
     this.#replay = new Replay(host, source)
     this.#exactness = new Exactness(host, source, this.#replay)
-    this.#place = { state: host.committed() }
+    this.#state = host.committed()
     this.#status = { ...host.node.status(), pending: 0, access: 'read' }
   }
 
@@ -164,10 +164,13 @@ class History {
   /** @param {Place | undefined} place */
   async #show(place, isWanted = () => true) {
     if (!place) return
+    const { index, time, isSubstitute = false } = place
+    await this.#exactness.checkMigration(place)
     const isInexact = await this.#exactness.isInexact(place)
-    if (!isWanted() || place.index === this.moment?.index) return
-    this.#place = place
-    this.moment = { index: place.index, time: place.time, isMigrated: place.isMigrated, isInexact }
+    const isShown = index === this.moment?.index
+    if (!isWanted() || (isShown && isSubstitute === this.moment?.isSubstitute)) return
+    if (!isShown) this.#state = this.#replay.migrated(place)
+    this.moment = { index, time, isMigrated: this.#replay.isOld(place), isInexact, isSubstitute }
     for (const listener of [...this.#listeners])
       if (this.#listeners.has(listener)) call(listener.callback)
   }
@@ -213,10 +216,13 @@ class History {
     const [next] = await this.#source.actions({ after: Math.max(0, last), limit: 1 })
     const first = next?.index ?? end
     const place = await this.#replay.to(first)
-    await this.#source.forget(last + 1, place && place.index >= first ? place : undefined)
+    const kept = place && place.index >= first && { ...place, json: this.#replay.jsonOf(place) }
+    await this.#source.forget(last + 1, kept || undefined)
     this.#replay = new Replay(this.#host, this.#source)
     this.#exactness = new Exactness(this.#host, this.#source, this.#replay)
-    await this.#show(await this.#replay.to(this.moment?.index ?? Infinity))
+    const remaining = await this.#replay.to(this.moment?.index ?? Infinity)
+    // A deleted moment must not stay on show because the first remaining one cannot be migrated.
+    await this.#show(remaining).catch(() => this.goTo(Infinity))
   }
 
   /**
@@ -233,7 +239,7 @@ class History {
 
   getState() {
     const { machine } = this.#host
-    const { state } = this.#place
+    const state = this.#state
     if (!machine.hooks.plain) return machine.copy(state)
     if (this.#plain?.of !== state) this.#plain = { of: state, state: machine.hooks.plain(state) }
     return machine.copy(this.#plain?.state)

@@ -1,8 +1,9 @@
 // Computes past states from what a room's relay or the browser has kept.
 //
 // The rule: a result is exactly the state that the nodes had at its index, unless the reducer has
-// changed (exactness.js). A replay stops before an action whose predecessor is missing, or that another
-// app version has made.
+// changed (exactness.js). So it has the shape of its own app version, and only a state that is shown is
+// migrated. A replay stops before an action whose predecessor is missing, or that needs the reducer of
+// an older version. The changes of documents and of `sync` need no reducer.
 import { fail } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
 
@@ -25,7 +26,12 @@ import { afterOthers } from '../common/schedule.js'
  *   last: { index: number, time: number } | null,
  * }} Outline
  */
-/** @typedef {{ index: number, time: number, state: unknown, isMigrated: boolean }} Place */
+/**
+ * @typedef {Stamp & { state: unknown, json?: string, isSubstitute?: boolean }} Place
+ *   A state in the shape of its version. `json` is that of an older version's saved state, which this
+ *   version's `serialize` may not accept. `isSubstitute` says that the replay has stopped early.
+ */
+/** @typedef {Stamp & { json: string }} SavedState */
 /**
  * @typedef {object} Source
  * @property {(time?: number) => Promise<Outline>} outline The saved states, and the last moment up
@@ -36,8 +42,8 @@ import { afterOthers } from '../common/schedule.js'
  *   Oldest first: the first ones `after`, or the last ones.
  * @property {(index: number) => Promise<string | undefined>} state The JSON of a saved state,
  *   unless it has been deleted.
- * @property {(before: number, place: Place | undefined) => Promise<unknown>} forget
- *   `place` is the oldest moment that stays. If no action stays, it is the last moment.
+ * @property {(before: number, kept: SavedState | undefined) => Promise<unknown>} forget
+ *   `kept` is the oldest moment that stays. If no action stays, it is the last moment.
  */
 
 /** How many actions are fetched at once. */
@@ -111,16 +117,12 @@ export class Replay {
         ? undefined
         : this.to(index, isWanted)
     let [count, pauseAt] = [0, performance.now() + SLICE]
-    for await (const rows of this.#rowsAfter(place.index, place.isMigrated ? 0 : target)) {
+    for await (const rows of this.#rowsAfter(place.index, target)) {
       for (const row of rows) {
-        if (row.index > target || row.previous > place.index || row.version !== this.#version)
-          return (this.#latest = place)
-        place = {
-          index: row.index,
-          time: row.time,
-          state: this.#reduce(place.state, row),
-          isMigrated: false,
-        }
+        if (row.index > target) return (this.#latest = place)
+        const next = this.#step(place, row)
+        if (!next) return { ...(this.#latest = place), isSubstitute: true }
+        place = next
         if (++count % STRIDE === 0) touch(this.#places, place, MAX_PLACES)
         if (performance.now() < pauseAt) continue
         await new Promise((resolve) => afterOthers(() => resolve(undefined)))
@@ -141,6 +143,35 @@ export class Replay {
     if (!place) return undefined
     const [row] = await this.#page(place.index, index)
     return row?.index === index ? { ...place, state: this.#reduce(place.state, row) } : place
+  }
+
+  /** @param {{ version: number }} stamp */
+  isOld({ version }) {
+    return version < this.#version
+  }
+
+  /**
+   * A place's state in this version's shape.
+   * @param {Place} place
+   */
+  migrated(place) {
+    if (!this.isOld(place)) return place.state
+    const machine = this.#machine
+    try {
+      // `migrate` may mutate its argument, and later replays continue from the place.
+      const copy = machine.load(this.jsonOf(place), true)
+      // Carrying the keys of items over takes most of a migration's time, and only edits need them.
+      const data = machine.hooks.withoutMerge?.(copy) ?? copy
+      return machine.load(machine.migrate(data, place.version), false)
+    } catch (/** @type {any} */ cause) {
+      const why = `this moment cannot be migrated from version ${place.version}`
+      throw Object.assign(fail('MIGRATION_FAILED', `${why}: ${cause?.message ?? cause}`), { cause })
+    }
+  }
+
+  /** @param {Place} place */
+  jsonOf({ json, state }) {
+    return json ?? this.#machine.save(state)
   }
 
   /**
@@ -169,14 +200,29 @@ export class Replay {
         'OUTDATED',
         `this moment needs version ${version} of the app, and this is version ${this.#version}: reload`,
       )
-    const [machine, isMigrated] = [this.#machine, version < this.#version]
     const json = await this.#source.state(index)
     if (json === undefined) return undefined
-    const state = machine.load(
-      isMigrated ? machine.migrate(machine.load(json, true), version) : json,
-      false,
-    )
-    return touch(this.#places, { index, time, state, isMigrated }, MAX_PLACES)
+    const isOld = version < this.#version
+    const state = this.#machine.load(json, isOld)
+    return touch(this.#places, { index, time, version, state, ...(isOld && { json }) }, MAX_PLACES)
+  }
+
+  /**
+   * The place after an action, unless this build cannot compute it.
+   * @type {(place: Place, row: Row) => Place | undefined}
+   */
+  #step(place, row) {
+    const { index, time, version, previous, action } = row
+    if (previous > place.index || version !== place.version) return undefined
+    if (!this.isOld(row)) return { index, time, version, state: this.#reduce(place.state, row) }
+    if (!this.#machine.hooks.isChange?.(action)) return undefined
+    try {
+      const state = this.#machine.replay(place.state, action, version, false)
+      return { index, time, version, state }
+    } catch {
+      // The judge has applied the change, so it is this version's `serialize` that fails.
+      return undefined
+    }
   }
 
   /**

@@ -2,25 +2,19 @@
 import { fail } from '../common/errors.js'
 import { apiUrl, fetchApi } from '../common/relay-http.js'
 
-/** @import { Machine } from '../api/machine.js' */
-/** @import { Place } from './replay.js' */
+/** @import { SavedState } from './replay.js' */
 
 /** How long the relay may take for a request, in ms. */
 const TIMEOUT = 60_000
 
 export class RoomHistory {
   #channel
-  #machine
   /** @type {Promise<unknown> | undefined} */
   #token
 
-  /**
-   * @param {{ url: string, room: string, token?: unknown }} channel The node's option.
-   * @param {Machine} machine
-   */
-  constructor(channel, machine) {
+  /** @param {{ url: string, room: string, token?: unknown }} channel The node's option. */
+  constructor(channel) {
     this.#channel = channel
-    this.#machine = machine
   }
 
   /**
@@ -98,11 +92,10 @@ export class RoomHistory {
   /**
    * Saves the state of the oldest moment that stays, which the relay cannot compute.
    * @param {number} before
-   * @param {Place | undefined} place
+   * @param {SavedState | undefined} kept
    */
-  async forget(before, place) {
-    if (place && !place.isMigrated)
-      await this.#request('/state', { index: place.index }, 'put', this.#machine.save(place.state))
+  async forget(before, kept) {
+    if (kept) await this.#request('/state', { index: kept.index }, 'put', kept.json)
     await this.#request('', { before }, 'delete')
     const [{ states }, [next]] = [await this.outline(), await this.actions({ after: 0, limit: 1 })]
     if (next && next.index < (states[0]?.index ?? Infinity))

@@ -6,7 +6,7 @@ import { fail } from '../common/errors.js'
 import { Database, describe, historyName } from '../storage/database.js'
 
 /** @import { TabHost } from '../api/host.js' */
-/** @import { Place, Row, Stamp } from './replay.js' */
+/** @import { Row, SavedState, Stamp } from './replay.js' */
 /**
  * @typedef {Stamp & { gapAfter: number, total: number }} Saved `total` is the history's at that
  *   point.
@@ -280,11 +280,9 @@ export class TabHistory {
   /**
    * Saves the state of the oldest moment that stays, so that it can still be shown.
    * @param {number} before
-   * @param {Place | undefined} place
+   * @param {SavedState | undefined} kept
    */
-  async forget(before, place) {
-    const { machine, options } = this.#host
-    const json = place && !place.isMigrated && machine.save(place.state)
+  async forget(before, kept) {
     await this.#run(
       'readwrite',
       ([, , states]) => [states.getAll()],
@@ -293,18 +291,10 @@ export class TabHistory {
         const earlier = /** @type {Saved[]} */ (saved).findLast((state) => state.index < before)
         if (!about || !earlier) return
         for (const store of stores) store.delete(IDBKeyRange.upperBound(before, true))
-        if (!json || !place) return
-        states.put(
-          {
-            index: place.index,
-            time: place.time,
-            version: options.version ?? 1,
-            gapAfter: 0,
-            total: earlier.total,
-          },
-          place.index,
-        )
-        contents.put(json, place.index)
+        if (!kept) return
+        const { index, time, version, json } = kept
+        states.put({ index, time, version, gapAfter: 0, total: earlier.total }, index)
+        contents.put(json, index)
       },
     )
   }

@@ -27,7 +27,8 @@ const STYLE = `
   :host([hidden]), [hidden] { display: none !important; }
   * { box-sizing: border-box; margin: 0; }
   button { font: inherit; color: inherit; background: none; border: 1px solid var(--line); border-radius: 9px; padding: 6px 12px; min-height: 36px; cursor: pointer; }
-  button:hover { border-color: var(--accent); }
+  button:enabled:hover { border-color: var(--accent); }
+  button:disabled { opacity: 0.45; cursor: default; }
   :focus-visible { outline: 2px solid var(--accent); outline-offset: 1px; }
   .row { display: flex; gap: 12px; align-items: center; }
   .play { flex: none; width: 44px; height: 44px; padding: 12px; border: 0; border-radius: 50%; background: var(--accent); color: var(--on); }
@@ -145,6 +146,8 @@ export const createTimeline = (opening, options = {}) => {
   let playing
   /** How many of the timeline's own jumps are under way. The slider is ahead of those. */
   let jumps = 0
+  /** The slider's moment cannot be shown, so the history has stayed at another. */
+  let hasFailed = false
 
   /** @param {() => unknown} work */
   const attempt = async (work) => {
@@ -163,10 +166,17 @@ export const createTimeline = (opening, options = {}) => {
     play.classList.toggle('playing', Boolean(run))
   }
   /** @param {number} index */
-  const moveTo = (index) => {
+  const moveTo = async (index) => {
     slider.valueAsNumber = index
+    const position = slider.value
     jumps++
-    return history.goTo(index).finally(() => jumps--)
+    const error = await history.goTo(index).catch((error) => error)
+    jumps--
+    // A later jump has replaced this one.
+    if (slider.value !== position) return
+    hasFailed = Boolean(error)
+    showMoment()
+    if (error) throw error
   }
   /** @param {number} index */
   const jump = (index) => {
@@ -177,7 +187,9 @@ export const createTimeline = (opening, options = {}) => {
   const showMoment = () => {
     const { moment } = history
     if (!moment) return
+    restore.disabled = hasFailed || Boolean(moment.isSubstitute)
     now.textContent = slider.ariaValueText =
+      (restore.disabled ? 'This version cannot be shown. You see ' : '') +
       format(moment.time, 'medium') +
       (moment.isMigrated ? ', saved by an older version of the app' : '') +
       (moment.isInexact ? ', may differ from what users saw' : '')
@@ -287,6 +299,8 @@ export const createTimeline = (opening, options = {}) => {
     if (jumps === 0 && history.moment) {
       setPlaying(undefined)
       slider.valueAsNumber = history.moment.index
+      hasFailed = false
+      problem.textContent = ''
     }
     showMoment()
   }

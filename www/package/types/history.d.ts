@@ -32,15 +32,20 @@ export interface History<State, M extends Methods = Methods>
   extends Node<State, M>, SharedSource<State> {
   /**
    * The moment whose state is shown, or `null` while the history has none. `isMigrated` is `true`
-   * if the moment belongs to an older app `version`. Its actions cannot be replayed, so the history
-   * shows the last saved state, migrated. `isInexact` is `true` if replaying the actions around the
-   * moment does not reach the next saved state, usually because the reducer has changed.
+   * if the moment belongs to an older app `version`, so its state has passed through `migrate`.
+   * `isInexact` is `true` if replaying the actions around the moment does not reach the next saved
+   * state, usually because the reducer has changed. `isSubstitute` is `true` if this moment is
+   * earlier than the one that `goTo` was asked for, usually because the actions in between need an
+   * older version's reducer. Do not offer to restore a substitute.
    */
-  readonly moment: (Moment & { isMigrated: boolean; isInexact: boolean }) | null
+  readonly moment:
+    (Moment & { isMigrated: boolean; isInexact: boolean; isSubstitute?: boolean }) | null
   /**
    * Shows the state at an entry's index or at a time. If the history starts later, it shows the
    * first moment. Resolves when the state is shown, or when a later call has replaced this one.
-   * Rejects with `NOT_FOUND` if the history has the action, but no saved state to replay it from.
+   * Rejects with `NOT_FOUND` if the history has the action, but no saved state to replay it from,
+   * with `MIGRATION_FAILED` if `migrate` throws or only the server has it, and with `OUTDATED` for
+   * a moment of a newer app `version`. The history then stays at its previous moment.
    */
   goTo(moment: number | Date): Promise<void>
   /** The last `limit` actions before an index, oldest first. `limit` is 100 by default. */
@@ -78,7 +83,10 @@ export interface TimelineOptions {
   nameOf?: (entry: Entry) => string | undefined
   /** A CSS color for the entry's author. */
   colorOf?: (entry: Entry) => string | undefined
-  /** Adds a button that calls this. Perform your own method here, with `history.getState()`. */
+  /**
+   * Adds a button that calls this. Perform your own method here, with `history.getState()`. The
+   * button is disabled while the chosen moment cannot be shown.
+   */
   onRestore?: () => unknown
 }
 

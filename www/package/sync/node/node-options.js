@@ -267,6 +267,11 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
         return complete(pick(slices, written), { [META]: { missed: meta?.missed } })
       },
       isChange,
+      /** @param {Slices} state */
+      withoutMerge: (state) =>
+        state?.[META]?.merge ? setIn(state, [META, 'merge'], undefined) : state,
+      /** @type {((state: Slices) => Slices) | undefined} */
+      unmigratedData: migrate ? undefined : (state) => setIn(state, [META], undefined),
       // Throws if an older version's change would be applied to a state that is already migrated.
       // The core tries that order only if an action between the changes needs it.
       /**
