@@ -15,14 +15,14 @@ const v3 = `version: 3, migrate(stored, from) {
   return { cards: (from < 2 ? stored.notes ?? [] : stored.cards).map((it) => ({ ...it, votes: 0 })) }
 }`
 
-/** Returns a function that closes the open tab, and opens the recipe with other options. */
-const openApp = async (t) => {
+/** Returns a function that opens the recipe with other options, in a new tab. */
+const openApp = async (t, { closesTabs = true } = {}) => {
   const context = await openContext(t, browser)
   let page
   return async (options) => {
     // Reading makes a tab write what it has collected.
-    await page?.evaluate('openHistory(board).then(() => board.close())')
-    await page?.close()
+    await page?.evaluate('openHistory(board).then(() => {})')
+    if (closesTabs) await page?.close()
     page = await openPage(context, `${site.origin}/blank.html`)
     const code = [recipe['planner.js'], recipe['versions.js']]
       .join('')
@@ -71,6 +71,16 @@ it('keeps the history of an app without `migrate`', async (t) => {
   await add(await release(''), 'cards', 'ab')
   await add(await release(`version: 2, merge: { 'cards.*.text': { kind: 'text' } }`), 'cards', 'c')
   assert.deepEqual(await shown(await release('version: 3')), ['a', 'ab', 'abc'])
+})
+
+it('keeps the history while old tabs stay open, which cannot show the newer moments', async (t) => {
+  const release = await openApp(t, { closesTabs: false })
+  const old = await release('initial: { notes: [] }')
+  await add(old, 'notes', 'ab')
+  const page = await release(v2)
+  await add(page, 'cards', 'c')
+  assert.deepEqual(await shown(page), ['a', 'ab', 'abc'])
+  assert.equal(await old.evaluate('openHistory(board).catch(({ code }) => code)'), 'OUTDATED')
 })
 
 it('shows two earlier versions through `migrate`, also after forgetting a part', async (t) => {

@@ -189,7 +189,7 @@ export const createTimeline = (opening, options = {}) => {
     if (!moment) return
     restore.disabled = hasFailed || Boolean(moment.isSubstitute)
     now.textContent = slider.ariaValueText =
-      (restore.disabled ? 'This version cannot be shown. You see ' : '') +
+      (restore.disabled ? 'This version cannot be shown. Showing the one from ' : '') +
       format(moment.time, 'medium') +
       (moment.isMigrated ? ', saved by an older version of the app' : '') +
       (moment.isInexact ? ', may differ from what users saw' : '')
