@@ -77,6 +77,8 @@ pub struct Client {
     guest: Option<JournalId>,
     /// A session that the leader is to be asked to close.
     closed: Option<SessionRef>,
+    /// What the own journal lacked when the client became outdated, and stopped writing it.
+    last_record: Option<Record>,
     reads: SortedMap<u64, PendingRead>,
     /// The number of the next read.
     next_read: u64,
@@ -132,6 +134,7 @@ impl Client {
             acknowledged: (0, 0, 0),
             guest: None,
             closed: None,
+            last_record: None,
             reads: SortedMap::new(),
             next_read: first_read,
             send_read: first_read,

@@ -25,7 +25,9 @@ impl Client {
         }
         match self.standing.clone() {
             // What is stored waits for the next page, whose code is newer.
-            Standing::Outdated(failure) if self.own_mut().queue.take().is_some() => {
+            Standing::Outdated(failure) if self.own().queue.is_some() => {
+                let (now, version) = (self.now, self.config.version);
+                self.last_record = self.own_mut().take_record(now, version);
                 self.fail_all(&failure);
                 // Its session must stay as it is, too: not acknowledged, and not closed.
                 let (journal, nonce) = (self.own().journal, self.rng.next_u64());
@@ -281,7 +283,7 @@ pub(super) fn outcome_of(recorded: Recorded) -> Outcome {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::client::Perform;
+    use crate::client::{Journal, Perform};
     use crate::store::Config;
 
     #[test]
@@ -296,6 +298,18 @@ mod tests {
         client.decide(0, 1, applied_here(1), outcome_of(Recorded::Verdict(Verdict::Skipped)));
         client.settle_applied(1);
         assert_eq!(client.take_settled()[0].outcome, Outcome::Failed(outdated));
+    }
+
+    #[test]
+    fn a_perform_is_stored_if_the_client_becomes_outdated_in_the_same_turn() {
+        let mut client = Client::new(Config::default(), 1);
+        client.keep();
+        let (method, args) = ("add".into(), "[]".into());
+        client.perform(0, Perform { ticket: 7, method, args, timeout: None, optimistic: false });
+        client.stand(Standing::Outdated(Failure::new("OUTDATED", "reload")));
+        let record = client.take_record().expect("a record");
+        let journal = Journal::read(&record.bytes, &[]).expect("a journal");
+        assert_eq!((journal.performs().count(), client.take_record()), (1, None));
     }
 
     #[test]

@@ -46,6 +46,9 @@ impl Client {
     /// What is to be written now, if anything is. Call this until it returns `None`.
     #[must_use]
     pub fn take_record(&mut self) -> Option<Record> {
+        if self.last_record.is_some() {
+            return self.last_record.take();
+        }
         let is_finished = |it: &Session| it.recovery.is_some() && !it.has_work();
         while let Some(at) = self.sessions.iter().position(is_finished) {
             let session = self.sessions.remove(at);
