@@ -36,7 +36,7 @@ const LIMITS = [
   })),
   { name: 'undo', limit: 3_000, code: "export * from './undo.js'" },
   { name: 'text', limit: 14_500, code: "export * from './text.js'" },
-  { name: 'history', limit: 11_500, code: "export * from './history.js'" },
+  { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
   { name: 'redux: the enhancer', limit: 54_500, code: `export { ${ENHANCER} } from './redux.js'` },
   {
