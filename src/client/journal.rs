@@ -134,7 +134,12 @@ impl Journal {
 
     /// The pending performs, in order.
     pub fn performs(&self) -> impl Iterator<Item = &Queued> {
-        self.slots.iter().flatten().map(|(queued, _)| queued)
+        self.numbered().map(|(_, queued)| queued)
+    }
+
+    /// The same, each with its number.
+    pub fn numbered(&self) -> impl Iterator<Item = (Seq, &Queued)> {
+        (self.first..).zip(&self.slots).filter_map(|(seq, slot)| Some((seq, &slot.as_ref()?.0)))
     }
 }
 

@@ -87,6 +87,11 @@ impl<S: Clone + PartialEq> Preview<S> {
         self.ran.back().and_then(|ran| ran.state.as_ref()).unwrap_or(&self.log)
     }
 
+    /// The predicted actions in order, each with its perform's nonce and number.
+    pub fn actions(&self) -> impl Iterator<Item = ((u64, Seq), &Blob)> {
+        self.ran.iter().filter_map(|ran| Some((ran.identity, ran.action.as_ref()?)))
+    }
+
     /// `log` is the state behind the log, and these performs are pending. Returns those that have to run
     /// on [`Self::state`], in this order, each with its nonce and number.
     #[must_use]

@@ -197,6 +197,12 @@ impl Client {
         self.sessions.iter().position(|it| it.journal == journal && it.recovery.is_some())
     }
 
+    /// The journal of the session with this nonce. A journal that was resumed comes after the watched
+    /// session that it continues.
+    pub fn journal_of(&self, nonce: u64) -> Option<JournalId> {
+        self.sessions.iter().rfind(|it| it.nonce == nonce).map(|it| it.journal)
+    }
+
     /// Another page sends this earlier session. Its performs are shown and keep their place before
     /// newer ones. Nothing of it is sent or written.
     pub fn follow(&mut self, journal: JournalId) {

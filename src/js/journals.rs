@@ -7,6 +7,7 @@ use super::node::CoreNode;
 use crate::client::Client;
 use crate::client::{Journal, JournalId, Queued};
 use crate::host::types::Input;
+use crate::store::Seq;
 
 #[wasm_bindgen]
 impl CoreNode {
@@ -48,13 +49,20 @@ impl CoreNode {
         self.0.with_client(|client, _| client.start_next_journal(next, kept as u64));
     }
 
-    /// A journal's performs: the method, the arguments in JSON and the app version of each, one after
-    /// the other. A method although it needs no node, so that it is called like the rest of the core.
+    /// A journal's performs: the method, the arguments in JSON, the app version and the number of each,
+    /// one after the other. A method although it needs no node, so that it is called like the rest of
+    /// the core.
     pub fn left(&self, log: &[u8], tail: &[u8]) -> Vec<JsValue> {
-        let parts = |queued: &Queued| {
-            [queued.method.as_str().into(), queued.args.text().into(), queued.version.into()]
+        let parts = |(seq, it): (Seq, &Queued)| {
+            let (method, args) = (it.method.as_str().into(), it.args.text().into());
+            [method, args, it.version.into(), (seq as f64).into()]
         };
-        Journal::read(log, tail).unwrap_or_default().performs().flat_map(parts).collect()
+        Journal::read(log, tail).unwrap_or_default().numbered().flat_map(parts).collect()
+    }
+
+    /// See [`crate::host::web::WebHost::predictions`].
+    pub fn predictions(&self) -> Vec<JsValue> {
+        self.0.predictions()
     }
 
     /// See [`Client::resume`] and [`Journal::in_doubt`]. The performs get consecutive tickets.

@@ -48,7 +48,7 @@ const ofDocument = async () => {
     ),
     build({
       ...options,
-      external: ['./conflux.js'],
+      external: ['./conflux.js', './sharedmigration.js'],
       entryPoints: [path.join(packageDir, 'sharedengine.js')],
     }),
   ])

@@ -201,10 +201,11 @@ describe('an unsent edit of an older version', () => {
   const migrate = ({ text }) => ({ text: text?.toUpperCase() })
   const rewrite = `(name, args) => [name, JSON.parse(JSON.stringify(args).replace('unsent', 'own'))]`
   const deleteCopy = async () => {
-    const { name } = (await indexedDB.databases()).find((it) => it.name.startsWith('conflux:room:'))
-    await new Promise((resolve) => (indexedDB.deleteDatabase(name).onsuccess = resolve))
+    for (const { name } of await indexedDB.databases())
+      if (/^conflux(:room:|-files)/.test(name))
+        await new Promise((resolve) => (indexedDB.deleteDatabase(name).onsuccess = resolve))
   }
-  for (const [name, { options = '', isLeftOpen, prepare, text, warning = /^$/ }] of Object.entries({
+  for (const [name, { options = '', isLeftOpen, prepare, text, codes = [] }] of Object.entries({
     'is converted with `migrate`': { text: 'SAVED UNSENT' },
     'also if its page has seen the migrated room, whose log has been cut': {
       isLeftOpen: true,
@@ -222,10 +223,10 @@ describe('an unsent edit of an older version', () => {
       options: 'migratePerform: () => null',
       text: 'SAVED',
     },
-    'is sent as it is, with a warning, if the old state is gone': {
+    'is handed back if the old state is gone': {
       prepare: deleteCopy,
-      text: 'saved unsent',
-      warning: /change of version 1 cannot be converted .*no state of that version/,
+      text: 'SAVED',
+      codes: ['MIGRATION_FAILED'],
     },
   })) {
     it(name, async (t) => {
@@ -252,8 +253,8 @@ describe('an unsent edit of an older version', () => {
       const rules = `version: 2, migrate: ${migrate}, ${options}`
       await page.evaluate(`show({ room: 'a', offline: 'ann', ${rules} })`)
       await settled(page)
-      assert.deepEqual([await textOf('a'), await page.evaluate('rejected')], [text, []])
-      assert.match(await page.evaluate(() => warned.join()), warning)
+      assert.deepEqual([await textOf('a'), await page.evaluate('rejected')], [text, codes])
+      assert.deepEqual(await page.evaluate(() => warned), [])
     })
   }
 })

@@ -48,8 +48,8 @@ const release = async (t, { data, edits, unseen, meanwhile, v1, v2, library }) =
     unsent.map(() => ({ error })),
   )
   const dropped = []
-  for (const [i, { change = unsent[i] }] of results.entries())
-    dropped.push(...((await page.node.perform('dispatch', [change]))?.dropped ?? []))
+  for (const [i, { change = unsent[i], error }] of results.entries())
+    if (!error) dropped.push(...((await page.node.perform('dispatch', [change]))?.dropped ?? []))
   await settle(page)
   const errors = results.flatMap(({ error }) => error?.message ?? [])
   return {
@@ -370,7 +370,7 @@ it('a long queue needs few runs of a deterministic `migrate`', async (t) => {
   assert.ok(migrate.mock.callCount() < 400, `${migrate.mock.callCount()}`)
 })
 
-describe('an edit is sent as it is if', () => {
+describe('an edit is not converted if', () => {
   for (const [name, options] of Object.entries({
     'its item gets a random id and another shape': {
       v2: forEachCard(({ text }) => ({ id: randomUUID(), title: text })),
@@ -420,7 +420,6 @@ describe('an edit is sent as it is if', () => {
     it(name, async (t) => {
       const result = await release(t, { data: { cards }, edits: [add(card)], v2: { migrate } })
       assert.match(result.errors.join(), expected)
-      assert.deepEqual(result.after, { ...result.before, cards: [...result.before.cards, card] })
     })
   }
 })

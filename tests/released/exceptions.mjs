@@ -215,7 +215,20 @@ const inAll = (version) => [
   },
 ]
 
+const MIGRATION_FILE = {
+  reason: 'a list has grown',
+  why: 'A document loads the code that converts old edits from a file of its own.',
+  patch: [
+    [
+      'node/package',
+      "'slim.d.ts',",
+      "'sharedmigration.js', 'sharedmigration.js.map', 'slim.d.ts',",
+    ],
+  ],
+}
+
 const BEFORE_430E2C1 = [
+  MIGRATION_FILE,
   {
     reason: 'size',
     why: 'Only the limits in xtask/size.mjs apply to the current build.',
@@ -307,6 +320,7 @@ const outsideTheGate = (...others) => ({
 export const EXCEPTIONS = {
   '430e2c1': [
     ...inAll('0.4.0'),
+    MIGRATION_FILE,
     {
       reason: 'size',
       why: 'Only the limits in xtask/size.mjs apply to the current build.',
@@ -324,6 +338,17 @@ export const EXCEPTIONS = {
       reason: 'corrected result',
       why: 'It expects `?latest=true` to stay stale for 10 s beside a judge, which now saves on request. `save=false` still shows when it saves unasked.',
       patch: [['relay/quiet-rooms', '{ latest: true }', '{ latest: true, save: false }']],
+    },
+    {
+      reason: 'corrected result',
+      why: 'An unsent edit that could not be converted was saved in its old shape. The page now keeps the state that it needs, so this one is converted.',
+      patch: [
+        [
+          'browser/document-work',
+          "text: 'saved unsent',\n      warning:",
+          "text: 'SAVED UNSENT',\n      unused:",
+        ],
+      ],
     },
     {
       reason: 'corrected result',

@@ -30,7 +30,7 @@ use crate::client::{Client, Outcome, Preview, Record, Settled};
 use crate::elastic;
 use crate::raft::{Blob, NodeId, Time};
 use crate::storage::Batch;
-use crate::store::{self, Call, Committed, Doubt, Failure, Return, User, perform_id};
+use crate::store::{self, Call, Committed, Doubt, Failure, Return, Seq, User, perform_id};
 
 #[wasm_bindgen]
 extern "C" {
@@ -318,6 +318,18 @@ impl WebHost {
         let state = preview.state().clone();
         self.preview.replace(preview);
         state
+    }
+
+    /// The predicted actions in [`Self::provisional`]: the journal, the perform's number and the
+    /// action in JSON of each, one after the other.
+    pub fn predictions(&self) -> Vec<JsValue> {
+        self.provisional();
+        let (core, preview) = (self.core(), self.preview.borrow());
+        let parts = |((nonce, seq), action): ((u64, Seq), &Blob)| {
+            let journal = core.client().journal_of(nonce)?;
+            Some([journal.into(), (seq as f64).into(), action.text().into()])
+        };
+        preview.actions().filter_map(parts).flatten().collect()
     }
 
     /// The application says this about the node, in JSON; empty for nothing. Reports that at once.

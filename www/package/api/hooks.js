@@ -117,10 +117,6 @@ export const createHooks = (context) => {
     },
     notice: (kind, code, message) => {
       if (kind === 'closed') retire(context)
-      if (kind === 'outdated' && context.journals?.database) {
-        context.storage?.keepVersion?.(context.options.version ?? 1)
-        context.page?.writeCopy?.()
-      }
       notice(context, kind, code, message)
       // If storage cannot be read either, that error has said all there is to say.
       if (kind === 'error' && code === 'STORAGE_FAILED') showSaved(context).catch(() => {})

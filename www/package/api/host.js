@@ -238,6 +238,8 @@ export class JournalHost extends NodeHost {
     this.refuse = (refusal) => emitRefused(context, refusal)
     /** @type {(action: unknown) => void} Reports the action of a stored perform. */
     this.accept = (action) => context.onStoredAction.forEach((listener) => listener(action))
+    /** The name of the room's cached copy, if the node has one. */
+    this.copyName = () => context.storage?.name
     /** @param {number} version */
     this.readSaved = (version) => readSaved(context, version)
   }

@@ -355,6 +355,15 @@ export class Machine {
   }
 
   /**
+   * The same JSON in pieces, so that a large state can take several tasks.
+   * @param {unknown} state
+   * @returns {Iterable<string>}
+   */
+  pieces(state) {
+    return this.#serializer.pieces(state)
+  }
+
+  /**
    * Serializes a cluster's first state.
    * @param {unknown} state
    */

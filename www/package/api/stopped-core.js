@@ -53,6 +53,7 @@ export const stoppedCore = (context, { error, status, close }) => {
     nextJournal: ignore,
     acceptedBytes: () => 0,
     lastSaved: () => [],
+    predictions: () => [],
     broadcast: () => false,
     isPredicting: () => false,
     isNearLimit: () => false,

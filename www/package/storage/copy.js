@@ -3,7 +3,7 @@
 import { ENDED, readLogin } from '../common/login.js'
 import { listen } from '../common/listen.js'
 import { requestLock } from '../common/web-lock.js'
-import { clearFiles } from './file-database.js'
+import { clearCached, clearFiles } from './file-database.js'
 import { IndexedDbRecords } from './indexeddb.js'
 
 /** @import { PlainOptions } from '../common/options.js' */
@@ -24,7 +24,7 @@ const LONGEST_READ = 1_000
  */
 export const clearCopy = (name) => {
   const records = new IndexedDbRecords(name, 'strict')
-  return Promise.all([records.clear().finally(() => records.close()), clearFiles(['cached', name])])
+  return Promise.all([records.clear().finally(() => records.close()), clearCached(name)])
 }
 
 /**
@@ -45,7 +45,6 @@ export class RoomCopy {
   #state = 'reading'
   #mayWrite = false
   #node
-  #name
   #unlisten = () => {}
   #written = Promise.resolve()
   #journals
@@ -54,11 +53,6 @@ export class RoomCopy {
    * @type {string | undefined}
    */
   #label
-  /**
-   * See `keepVersion`.
-   * @type {number | undefined}
-   */
-  #keptVersion
 
   /**
    * @param {PlainOptions} options
@@ -68,7 +62,7 @@ export class RoomCopy {
    */
   constructor({ channel: { url, room }, durability }, core, node, journals) {
     const name = `${COPY_PREFIX}${url}:${room}`
-    this.#name = name
+    this.name = name
     this.#node = node
     this.#journals = journals
     this.#core = core
@@ -142,7 +136,7 @@ export class RoomCopy {
       }
       await released
     }
-    requestLock(this.#name, how === 'wait' ? { signal } : { [how]: true }, hold).catch((error) => {
+    requestLock(this.name, how === 'wait' ? { signal } : { [how]: true }, hold).catch((error) => {
       if (signal.aborted || error?.name !== 'AbortError') return
       // Another page has stolen it.
       this.#unlock()
@@ -184,15 +178,9 @@ export class RoomCopy {
       (label && JSON.parse(label).login !== stamp?.login)
     )
       return
-    const replace = () => {
-      const version = this.#keptVersion
-      if (version && this.#core.lastSaved([bytes], version)?.[0] !== version)
-        throw new Error("the new copy lacks this version's state")
-      return this.#storage.replace(bytes, label)
-    }
     // After a write that failed there would be a gap, so the next one that counts begins anew.
     this.#written = begins
-      ? this.#written.catch(() => {}).then(replace)
+      ? this.#written.catch(() => {}).then(() => this.#storage.replace(bytes, label))
       : this.#written.then(() => this.#storage.append(bytes))
     this.#written.catch(() => {})
   }
@@ -203,7 +191,7 @@ export class RoomCopy {
    */
   refuse(isDeleted) {
     this.#core.forget()
-    clearFiles(['cached', this.#name]).catch(() => {})
+    clearCached(this.name).catch(() => {})
     const clear = async () => (isDeleted || (await this.read())) && this.#storage.clear()
     this.#written = this.#written.catch(() => {}).then(clear)
     this.#written.catch(() => {})
@@ -215,15 +203,6 @@ export class RoomCopy {
     this.#unlisten()
     this.#unlock()
     return this.#written.catch(() => {})
-  }
-
-  /**
-   * From now on, the copy is replaced only with one that still has this version's state. The page is
-   * outdated, and the app's next version needs that state to convert the queued changes.
-   * @param {number} version
-   */
-  keepVersion(version) {
-    this.#keptVersion = version
   }
 
   async close() {
@@ -245,7 +224,7 @@ export class RoomCopy {
    */
   async remove() {
     await this.#storage.remove()
-    await clearFiles(['unsent', this.#name], ({ stamp }) => this.#journals?.owns(stamp))
-    await clearFiles(['cached', this.#name])
+    await clearFiles(['unsent', this.name], ({ stamp }) => this.#journals?.owns(stamp))
+    await clearCached(this.name)
   }
 }

@@ -5,6 +5,7 @@
 // | --- | --- |
 // | `['unsent', room, id, owner]` | added here, and not uploaded yet |
 // | `['cached', room, id]` | a download; it is deleted whenever the room's copy is |
+// | `['kept', room, queue, id]` | a state (journals/kept-states.js); it is deleted like a download |
 // | `['tabs', cluster, id]` | a file of a cluster of tabs |
 //
 // `room` is the name of the room's copy.
@@ -91,6 +92,13 @@ export const clearFiles = async (group, accepts = () => true) => {
   const found = (await findFiles(group)).filter(({ about }) => accepts(about))
   if (found.length > 0) await writeFiles(...found.map(({ key }) => ({ key })))
 }
+
+/**
+ * Deletes what goes with the copy of one room, or of all rooms.
+ * @param {string[]} room
+ */
+export const clearCached = (...room) =>
+  Promise.all(['cached', 'kept'].map((kind) => clearFiles([kind, ...room])))
 
 /**
  * Marks unsent files as belonging to a login that is over, like `Queues.endLogin`.

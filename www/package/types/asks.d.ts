@@ -89,6 +89,7 @@ export interface Core {
   reclaim(): void
   startNextJournal(next: number, kept: number): void
   left(log: Uint8Array, tail: Uint8Array): any[]
+  predictions(): any[]
   recover(
     journal: number,
     log: Uint8Array,

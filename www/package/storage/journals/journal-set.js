@@ -58,7 +58,12 @@ export class JournalSet {
    * @type {{ secret: string, epoch: number }}
    */
   get next() {
-    return this.recovery?.get(this.guest) ?? this.own
+    return this.get(this.guest)
+  }
+
+  /** @param {number} id The core's number for a journal. */
+  get(id) {
+    return this.recovery?.get(id) ?? this.own
   }
 
   /**

@@ -250,6 +250,7 @@ export class Journals {
     if (this.#isAway) this.writer.saveTail()
     else if (set.lastId > 0 && this.#host.core().mustRestart()) this.reopen()
     if (set.lastId > 0) set.switchGuest()
+    if (this.phase === 'open') set.recovery?.keptStates.update()
     const isConnected = this.#host.channel.connected !== false
     if (isConnected && !this.#wasConnected) this.#look()
     this.#wasConnected = isConnected

@@ -3,7 +3,7 @@ import { encodeArgs, withNulls } from '../../common/args.js'
 import { toBytes, toText } from '../../common/byte-text.js'
 import { INTERRUPTIONS, fail } from '../../common/errors.js'
 import { removeBackup } from './legacy.js'
-import { migratePerform, withConversion } from './migration.js'
+import { migrateCall } from './migration.js'
 import { callsOf } from './stored-journals.js'
 import { removeTail, writeTail } from './tails.js'
 
@@ -26,7 +26,7 @@ const withoutProof = (error) =>
  * A call as events report it.
  * @param {Call} call
  */
-const reported = (call) => ({ ...call, args: withNulls(call.args) })
+const reported = ({ name, args, version }) => ({ name, args: withNulls(args), version })
 
 export class LoadedJournal {
   #host
@@ -73,7 +73,7 @@ export class LoadedJournal {
 
   /**
    * The promise of a stored perform is gone, so a rejection becomes a `refused` event.
-   * @param {Call} call
+   * @param {Omit<Call, 'secret' | 'seq'>} call
    * @param {{ state(): State, onSettled(isInterrupted: boolean): void }} holder
    */
   #addTicket(call, holder) {
@@ -96,8 +96,9 @@ export class LoadedJournal {
    * @param {Map<Call, Conversion>} [conversions]
    */
   migrate(calls, conversions) {
-    if (!this.#host.migratePerform && !conversions?.size) return
-    calls.forEach((call, i) => this.#migrate(this.tickets[i], call, conversions?.get(call)))
+    const { version = 1 } = this.#host.options
+    for (const [i, call] of calls.entries())
+      if (call.version < version) this.#migrate(this.tickets[i], call, conversions?.get(call))
   }
 
   /**
@@ -110,11 +111,8 @@ export class LoadedJournal {
     if (!tickets.waits(ticket)) return
     let error = null
     try {
-      const migrated = migratePerform(this.#host, call)
-      if (migrated) {
-        const [name, args] = withConversion(migrated, call, conversion)
-        return core().amend(ticket, name, encodeArgs(args))
-      }
+      const migrated = migrateCall(this.#host, call, conversion)
+      if (migrated) return core().amend(ticket, migrated[0], encodeArgs(migrated[1]))
     } catch (/** @type {any} */ thrown) {
       error = thrown
     }

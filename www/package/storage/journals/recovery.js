@@ -9,9 +9,10 @@ import { tryLock } from '../../common/web-lock.js'
 import { CONFLICT, within } from '../database.js'
 import { lockName } from './journal.js'
 import { transition } from './journal-state.js'
+import { KeptStates } from './kept-states.js'
 import { recoverOutbox, removeOutbox } from './legacy.js'
 import { LoadedJournal } from './loaded.js'
-import { migrateChanges } from './migration.js'
+import { isOldChange, migrateChanges } from './migration.js'
 import { noteOwner, reportGuestWork, keepForOwner } from './others.js'
 import { StoredJournals, byAge, callsOf } from './stored-journals.js'
 import { keysWith, readAll, readTails, removeTail } from './tails.js'
@@ -93,6 +94,8 @@ export class Recovery {
   #patience = PATIENCE
   /** The app has been told that storage fails. */
   hasFailed = false
+  /** The app has been told that the code for converting old changes cannot be loaded. */
+  #lacksConverter = false
 
   /**
    * @param {JournalHost} host
@@ -104,6 +107,7 @@ export class Recovery {
     this.#journals = journals
     this.#storage = new StoredJournals(prefix, database, journals.onDatabaseClosed)
     this.queues = this.#storage.queues
+    this.keptStates = new KeptStates(host, journals)
     if (!database) return
     noteOwner(database, host.options)
     reportGuestWork(host, prefix).catch(() => {})
@@ -114,6 +118,13 @@ export class Recovery {
     return [...this.#entries.values()]
       .flatMap(({ loaded }) => loaded ?? [])
       .sort((a, b) => byAge(a.stored, b.stored))
+  }
+
+  /** The secrets of the journals that this page sends. */
+  get secrets() {
+    return [...this.#entries].flatMap(([secret, { state }]) =>
+      state === 'taken' || state === 'assisted' ? secret : [],
+    )
   }
 
   /**
@@ -237,7 +248,10 @@ export class Recovery {
       // After a logout, only a connection shows that the user is still there.
       const isThere = !user.hasLoggedOut || this.#host.channel.connected
       if (!isCurrent() || !isThere || owner !== user.stamp.user) return true
-      const valid = findings.filter(({ isValid }) => isValid()).reverse()
+      /** @param {Finding} finding */
+      const mustWait = ({ calls }) =>
+        !conversions && calls.some((it) => isOldChange(this.#host, it))
+      const valid = findings.filter((it) => it.isValid() && !mustWait(it)).reverse()
       isPending =
         valid.length < findings.length || valid.some(({ observation }) => observation.isLocked)
       // A listener may close the node.
@@ -249,22 +263,28 @@ export class Recovery {
     } finally {
       for (const secret of this.#entries.keys()) this.#tidy(secret)
     }
+    this.keptStates.prune(async () => (await this.#storage.list()).map(({ secret }) => secret))
     return (await recoverOutbox(this.#host, this.#journals, isCurrent)) || isPending
   }
 
   /**
-   * Converts the older versions' changes in the journals that are about to be loaded.
+   * Converts the older versions' changes in the journals that are about to be loaded. Resolves with
+   * nothing if the code for that cannot be downloaded.
    * @param {Finding[]} findings Youngest first.
    */
-  #convert(findings) {
+  async #convert(findings) {
     /** @param {Finding} finding */
     const isLoaded = ({ secret, observation }) =>
       transition(this.#entry(secret).state, observation)[1] === 'load'
     const oldestFirst = findings.filter(isLoaded).reverse()
-    return migrateChanges(
-      this.#host,
-      oldestFirst.flatMap(({ calls }) => calls),
-    )
+    const calls = oldestFirst.flatMap(({ calls }) => calls)
+    try {
+      return await migrateChanges(this.#host, this.keptStates, calls)
+    } catch (/** @type {any} */ error) {
+      if (!this.#lacksConverter)
+        this.#host.report(error.code, `${error.message}: an older version's edits stay in storage`)
+      this.#lacksConverter = true
+    }
   }
 
   /**
@@ -454,6 +474,7 @@ export class Recovery {
 
   close() {
     this.stop()
+    this.keptStates.cancel()
     this.#storage.close()
   }
 

@@ -3,13 +3,17 @@
 import { decodeArgs } from '../../common/args.js'
 import { toBytes } from '../../common/byte-text.js'
 import { removeBackup, withBackup } from './legacy.js'
+import { asWritten } from './migration.js'
 import { Queues } from './queue.js'
 import { readTails, removeTail } from './tails.js'
 
 /** @import { Head, Header } from './queue.js' */
 /** @import { Tail } from './tails.js' */
 /** @import { Core } from '../../types/asks.js' */
-/** @typedef {{ name: string, args: unknown[], version: number }} Call */
+/**
+ * A stored perform. `secret` is its journal's, and `seq` its number there.
+ * @typedef {{ name: string, args: unknown[], version: number, secret: string, seq: number }} Call
+ */
 /**
  * @typedef {object} Found
  * @property {string} secret
@@ -31,13 +35,12 @@ export const byAge = (a, b) =>
  * A journal's pending performs. Only the core can decode them.
  * @type {(core: Pick<Core, 'left'>, stored: Stored) => Call[]}
  */
-export const callsOf = (core, { bytes }) => {
+export const callsOf = (core, { secret, bytes }) => {
   const parts = core.left(...bytes)
-  return Array.from({ length: parts.length / 3 }, (_, i) => ({
-    name: parts[3 * i],
-    args: decodeArgs(parts[3 * i + 1]),
-    version: parts[3 * i + 2],
-  }))
+  return Array.from({ length: parts.length / 4 }, (_, i) => {
+    const [name, json, version, seq] = parts.slice(4 * i, 4 * i + 4)
+    return asWritten({ name, args: decodeArgs(json), version, secret, seq })
+  })
 }
 
 export class StoredJournals {

@@ -2,7 +2,7 @@
 import { ENDED } from '../../common/login.js'
 import { COPY_PREFIX, clearCopy } from '../copy.js'
 import { databaseNames } from '../database.js'
-import { clearFiles, endFilesLogin, findFiles } from '../file-database.js'
+import { clearCached, endFilesLogin, findFiles } from '../file-database.js'
 import { Queues } from './queue.js'
 import { StoredJournals } from './stored-journals.js'
 import { QUEUE_PREFIX, TAIL_PREFIX, readTails } from './tails.js'
@@ -87,5 +87,5 @@ export const endUploads = (login) => endFilesLogin(['unsent'], login, ENDED)
 /** Empties the copies of all rooms, and deletes all downloads. */
 export const clearCopies = async () => {
   await Promise.all((await databaseNames(COPY_PREFIX)).map((rest) => clearCopy(COPY_PREFIX + rest)))
-  await clearFiles(['cached'])
+  await clearCached()
 }

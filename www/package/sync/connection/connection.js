@@ -17,7 +17,6 @@ import { isEmpty, map, pick } from '../data/values.js'
 import { MergeWriter } from '../merge/merge-writer.js'
 import { provisionalOf, repairRoot } from '../node/judge.js'
 import { decodeAction, nodeOptions } from '../node/node-options.js'
-import { changeMigrator } from './old-changes.js'
 import { Outbox } from './outbox.js'
 import { Scheduler } from './scheduler.js'
 import { SharedSlices } from './shared-slices.js'
@@ -32,6 +31,7 @@ import { UnsharedData } from './unshared.js'
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Model, StoreOptions } from '../node/node-options.js' */
 /** @import { Folding } from './gestures.js' */
+/** @import { ChangeMigrator } from './old-changes.js' */
 /** @import { Source } from './unshared.js' */
 /**
  * @typedef {object} Host
@@ -162,8 +162,9 @@ export class Connection {
   /**
    * @param {Conflux} conflux
    * @param {StoreOptions} options
+   * @param {ChangeMigrator} changeMigrator
    */
-  open(conflux, { undo, onUnshared, ...options }) {
+  open(conflux, { undo, onUnshared, ...options }, changeMigrator) {
     /** @param {Freshness} freshness */
     const receive = (freshness) => {
       this.flush()

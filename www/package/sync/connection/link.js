@@ -6,6 +6,7 @@ import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { isContainer } from '../data/values.js'
 import { Connection } from './connection.js'
+import { changeMigrator } from './old-changes.js'
 import { leaveRooms } from './store-record.js'
 
 /** @import { Conflux } from '../../api/context.js' */
@@ -136,7 +137,7 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
           old.closed || (old.node && !isHotReload) ? new Connection(model, host, false) : old
         Object.assign(next.model, model)
         // Wrong options throw here, and the old connection stays.
-        if (!next.node) next.open(conflux, rest)
+        if (!next.node) next.open(conflux, rest, changeMigrator)
         options = merged
         Object.assign(this, { node: next.node, undo: next.undo })
         nodes.add(/** @type {StoreNode<any>} */ (next.node))

@@ -16,6 +16,7 @@ import { valuesAfter } from '../merge/migrated-edit.js'
 import { MigrationRuns } from '../merge/migration-runs.js'
 import { Editor } from '../merge/operations.js'
 import { splitRuns } from '../merge/runs.js'
+import { textEditsIn } from '../merge/text-edits.js'
 import { fitText } from '../merge/text-judge.js'
 import { applyChange } from '../patches/patch-change.js'
 import { PatchWriter } from '../patches/patch-writer.js'
@@ -28,6 +29,13 @@ import { replacement } from '../patches/patch.js'
 /** @import { Migration } from '../merge/migration-runs.js' */
 /** @import { Edit } from '../merge/operations.js' */
 /** @import { Model } from '../node/node-options.js' */
+/**
+ * @callback ChangeMigrator
+ * @param {Model} model
+ * @param {(slices: any, from: number) => any} migrate The app's option `migrate`.
+ * @param {(state: Slices, change: Action) => Slices} reduce
+ * @returns {MigrateChanges}
+ */
 
 /**
  * Applies a change in either format. Returns nothing if one of its edits does not fit.
@@ -83,6 +91,21 @@ const reuseKeys = (edits) => {
 }
 
 /**
+ * Gives converted text edits the ids of the originals, by which later edits refer to them. An edit
+ * that carries its author's text keeps doing so.
+ * @type {(edits: Edit[], original: Edit[], before: Slices) => Edit[]}
+ */
+const withTextIds = (edits, original, before) => {
+  const texts = textEditsIn(original)
+  return edits.map((edit) => {
+    const old = edit.op === 'text' && texts.shift()
+    if (!old) return edit
+    const base = old.base === undefined ? undefined : new Draft(before).find(edit.path)?.value
+    return { ...edit, id: old.id, ...(base !== undefined && { base }) }
+  })
+}
+
+/**
  * The values of `state` that `other` lacks, as defaults.
  * @type {(state: any, other: any, parent: string[]) => Defaults}
  */
@@ -107,6 +130,8 @@ class Conversion {
    * The runs of `migrate` on the old state before any change. `#state` starts from their result.
    */
   #firstRuns
+  /** The migrated state before any change. */
+  #migrated
   /** The migrated state with the converted changes so far. It has keys even without `merge`. */
   #state
 
@@ -137,7 +162,7 @@ class Conversion {
     const slices = writeParts(this.#parts, {}, first)
     const old = model.merge && setIn(this.#old, [META, 'unused'], [])
     const [, merge] = adopt(slices, this.#parts, model.merge ?? {}, old)
-    this.#state = { ...slices, [META]: { merge, unused: [] } }
+    this.#state = this.#migrated = { ...slices, [META]: { merge, unused: [] } }
   }
 
   /** @param {Slices} state */
@@ -153,6 +178,8 @@ class Conversion {
    */
   convert(change) {
     if (change.isLoad) return this.#convertLoad(change)
+    // An undo has no edits if its page could not predict them.
+    if (change.edits?.length === 0) return change
     const old = tryChange(this.#old, change)
     if (!old || old === this.#old) throw new Error('it does not fit the state in this browser')
     const after = this.#runsOn(old)
@@ -184,7 +211,7 @@ class Conversion {
     // than this browser's copy, the same id may name a different item there.
     const isBlind = ids.some((id) => derivedIds.has(id))
     const freshness = isBlind ? 'early' : freshnessOf(change, original)
-    const fields = this.#write(values, freshness, reuseKeys(original))
+    const fields = this.#write(values, freshness, original)
     const applied = fields.edits ?? editsTo(this.#state, parts, values, Math.random())
     const kept = pick(
       change,
@@ -203,18 +230,18 @@ class Conversion {
     return tryChange(this.#state, change)
   }
 
-  /** @type {(after: Slices, freshness: Freshness, newKey: () => string) => { edits?: Edit[] }} */
-  #write(after, freshness, newKey) {
+  /** @type {(after: Slices, freshness: Freshness, original: Edit[]) => { edits?: Edit[] }} */
+  #write(after, freshness, original) {
     const [parts, { merge }] = [this.#parts, this.#model]
     const dispatch = { before: readParts(parts, this.#state), after, label: '' }
-    const options = { freshness, isConnected: false, unwritten: [], isGesture: false }
+    const link = { freshness, committed: this.#migrated, isConnected: false }
+    const options = { ...link, unwritten: [], isGesture: false }
     if (!merge) return Object(new PatchWriter(() => {}).write(parts, dispatch, options)?.fields)
 
-    const writer = new MergeWriter({ parts, merge, defaults: [] }, () => {}, newKey)
+    const writer = new MergeWriter({ parts, merge, defaults: [] }, () => {}, reuseKeys(original))
     writer.show(this.#state, dispatch.before)
     const written = /** @type {Written} */ (writer.write(parts, dispatch, options))
-    /** @type {{ edits?: Edit[] }} */
-    const { edits = [] } = written.fields
+    const edits = withTextIds(Object(written.fields).edits ?? [], original, this.#state)
     // If `migrate` numbers the items, another page's new item may have the same id, so each `add`
     // is guarded. `bases` is left out, so that the judge reports every edit whose item it does not
     // find.
@@ -244,12 +271,7 @@ class Conversion {
   }
 }
 
-/**
- * @param {Model} model
- * @param {(slices: any, from: number) => any} migrate The app's option `migrate`.
- * @param {(state: Slices, change: Action) => Slices} reduce
- * @returns {MigrateChanges}
- */
+/** @type {ChangeMigrator} */
 export const changeMigrator =
   (model, migrate, reduce) =>
   async ({ version, json, actions }, changes) => {

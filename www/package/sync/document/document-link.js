@@ -21,6 +21,7 @@ import { DocumentLoad } from './document-load.js'
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { SharedOptions, SharedStatus } from '../../types/shared.js' */
 /** @import * as undoEntry from '../../addons/undo/undo.js' */
+/** @import { ChangeMigrator } from '../connection/old-changes.js' */
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { UnsavedWork } from '../merge/unsaved-work.js' */
@@ -113,9 +114,13 @@ export class DocumentLink {
 
   /**
    * @param {SharedDocument} document
-   * @param {{ conflux: Conflux, createUndo: typeof undoEntry.createUndo }} engine
+   * @param {{
+   *   conflux: Conflux,
+   *   createUndo: typeof undoEntry.createUndo,
+   *   changeMigrator: ChangeMigrator,
+   * }} engine
    */
-  constructor(document, { conflux, createUndo }) {
+  constructor(document, { conflux, createUndo, changeMigrator }) {
     const [model, rules] = documentModel(
       () => document.options,
       () => document.defaults,
@@ -155,7 +160,7 @@ export class DocumentLink {
     const { view, ...options } = nodeOptionsOf(document.options)
     /** @type {StoreOptions['view']} */
     const viewOfRoom = view && ((_, ...rest) => view(this.committed(), ...rest))
-    this.#connection.open(conflux, { ...options, ...rules, view: viewOfRoom, undo })
+    this.#connection.open(conflux, { ...options, ...rules, view: viewOfRoom, undo }, changeMigrator)
     this.node = /** @type {AnyNode} */ (this.#connection.node)
     this.host = hostOf(this.node)
     this.saved = new DocumentLoad(document, this.#connection, this.node)

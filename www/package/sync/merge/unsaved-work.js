@@ -69,9 +69,14 @@ export class UnsavedWork {
    */
   notePending(edit, draft) {
     this.#noteIds(edit.path, draft)
+    this.#inferText(edit, draft)
+  }
+
+  /** @type {(edit: PackedEdit, draft?: Draft) => void} */
+  #inferText(edit, draft) {
     if (edit.op !== 'text' || this.#burstOf(edit)) return
     const previous = this.#burstOf({ path: edit.path, id: edit.seen.at(-1) })
-    const texts = [edit.base, previous?.text, draft.find(edit.path)?.value]
+    const texts = [edit.base, previous?.text, draft?.find(edit.path)?.value]
     const text = texts.find((it) => typeof it === 'string' && it.length === edit.steps[0]?.length)
     if (text !== undefined) this.#noteText(edit, text)
   }
@@ -129,6 +134,8 @@ export class UnsavedWork {
    */
   ofFailure(edits) {
     return splitRuns(edits).map((edit) => {
+      // The page has never shown an older version's edit that it could not convert.
+      this.#inferText(edit)
       const isDifference = edit.op === 'splice' || edit.op === 'delta'
       const whole = (isDifference && this.#longValues.find(edit.path)?.latest) || edit
       return this.complete({ ...describe(whole), source: sourceOf(edit) })

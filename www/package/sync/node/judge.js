@@ -51,6 +51,20 @@ const refusal = (verdict, name) => {
 const notAnObject = () => fail('REJECTED', 'a change must leave the document an object')
 
 /**
+ * A page marks a change of an older version that it has not converted. Such a change may have the
+ * wrong shape, unless neither this judge nor the page has `migrate`.
+ * @type {(change: Action, hasMigrate: boolean) => void}
+ */
+const checkConverted = ({ unconverted }, hasMigrate) => {
+  if (!unconverted || !(hasMigrate || unconverted.reason)) return
+  const { version, reason = 'the page has no `migrate`' } = unconverted
+  throw fail(
+    'MIGRATION_FAILED',
+    `an unsent change of version ${version} cannot be converted (${reason}), so it was not saved`,
+  )
+}
+
+/**
  * The judge of an earlier release may have let a change replace a document with another value.
  * Returns the state with an empty document in its place, and the edits that lead there.
  * @type {(model: Model, state: Slices) => [Slices, Edit[]]}
@@ -84,11 +98,12 @@ const judgePatches = ({ parts }, action, state) => {
 /**
  * @param {Model} model
  * @param {Pick<SharingOptions<Slices>, 'validate' | 'allowImport'> & {
+ *   hasMigrate: boolean,
  *   plain: (state: Slices) => Slices,
  *   predict?: Writer['predict'],
  * }} options
  */
-export const createJudge = (model, { validate, allowImport, plain, predict }) => {
+export const createJudge = (model, { validate, allowImport, hasMigrate, plain, predict }) => {
   /** @type {(node: Judge, encoded: Action) => unknown} */
   const judgeAction = (node, encoded) => {
     const action = decode(encoded)
@@ -132,6 +147,7 @@ export const createJudge = (model, { validate, allowImport, plain, predict }) =>
 
   /** @type {(node: Judge, action: Action) => unknown} */
   const judgeChange = (node, action) => {
+    checkConverted(action, hasMigrate)
     const validates = validate && !node.optimistic
     const current = validates ? node.getProvisionalState() : provisionalOf(node)
     const [state, repair] = repairRoot(model, current)

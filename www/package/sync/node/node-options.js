@@ -221,7 +221,13 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       [META]: meta,
     })
   }
-  const dispatch = createJudge(model, { validate, allowImport, plain, predict: page.predict })
+  const dispatch = createJudge(model, {
+    validate,
+    allowImport,
+    hasMigrate: Boolean(migrate),
+    plain,
+    predict: page.predict,
+  })
   /** @type {(state: Slices, action: any) => Slices} */
   const reduce = (state, action) =>
     action ? apply(state, action) : complete(root ? { [root.name]: {} } : {})

@@ -1,0 +1,298 @@
+// What an older version of the app has left unsent is converted, or handed back.
+/* global board */
+import assert from 'node:assert/strict'
+import path from 'node:path'
+import { after, describe, it } from 'node:test'
+import WebSocket from 'ws'
+import { createShared } from '../node/documents.mjs'
+import { imported as conflux, packageDir } from '../node/support.mjs'
+import { appServer, siteOf } from '../relay/app-server.mjs'
+import { eventually as until, folderWith } from '../relay/support.mjs'
+import { hasCachedCopy } from './cached-copy.mjs'
+import { startConnection } from './connection.mjs'
+import { serve } from './static.mjs'
+import { closePage, eventually, launch, openContext, openPage } from './support.mjs'
+
+const browser = await launch()
+after(() => browser.close())
+
+/** Each version has another name for a card's text. It runs in pages too. */
+const appOf = (version) => {
+  const field = ['text', 'body', 'title'][version - 1]
+  const rename = ({ id, text, body }) => ({ id, [field]: text ?? body })
+  return {
+    version,
+    initial: { cards: [] },
+    merge: { [`cards.*.${field}`]: { kind: 'text' } },
+    migrate: ({ cards = [] }) => ({ cards: cards.map(rename) }),
+    methods: {
+      add(text) {
+        const card = { id: this.performId, [field]: text }
+        return { cards: [...this.getProvisionalState().cards, card] }
+      },
+    },
+  }
+}
+
+const append = (board, index, text) =>
+  board.set('cards', (cards) => {
+    const [, field] = Object.keys(cards[index])
+    return cards.with(index, { ...cards[index], [field]: cards[index][field] + text })
+  })
+
+const PAGE = `<!doctype html><script type="module">
+  import { createShared } from '/shared.js'
+  globalThis.told = []
+  globalThis.append = (...args) => (${append})(board, ...args)
+  globalThis.start = (version, options) => {
+    const onRejected = ({ code }, { dropped }) => told.push([code, dropped])
+    globalThis.board = createShared({ ...(${appOf})(version), room: 'a', offline: true, onRejected, ...options })
+    return board.loaded().then(() => {})
+  }
+</script>`
+
+/** The number of states that the browser keeps for conversions. */
+const countKept = (page) =>
+  page.evaluate(async () => {
+    if (!(await indexedDB.databases()).some(({ name }) => name === 'conflux-files')) return 0
+    const done = (it) => new Promise((resolve) => (it.onsuccess = () => resolve(it.result)))
+    const database = await done(indexedDB.open('conflux-files'))
+    const keys = await done(database.transaction('records').objectStore('records').getAllKeys())
+    database.close()
+    return keys.filter(([kind]) => kind === 'kept').length
+  })
+
+const setUp = async (t) => {
+  const [origin, data] = [await serve(t, packageDir, { '/': PAGE }), folderWith()]
+  let server, rules
+  const deploy = async (version, changes, port = 0) => {
+    rules = { ...appOf(version), ...changes }
+    server = await appServer(t, {
+      methods: undefined,
+      reduce: undefined,
+      shared: rules,
+      data: path.join(data, 'data'),
+      allowOrigins: [origin],
+      authorize: () => ({ sub: 'ann', role: 'write' }),
+    })
+    return siteOf(await server.listen(port))
+  }
+  const site = await deploy(1)
+  const [connection, context] = [await startConnection(t, site), await openContext(t, browser)]
+  const asBob = async (edit) => {
+    const channel = { url: `${site}/conflux`, WebSocket }
+    const bob = createShared({ ...rules, conflux, room: 'a', channel })
+    await bob.ready()
+    edit(bob)
+    await bob.settled()
+    await bob.close()
+  }
+  await asBob((bob) => bob.set('cards', [{ id: 'a', text: 'Buy' }]))
+  const open = async (version, options = '', prepare) => {
+    const page = await openPage(context, origin)
+    await eventually(page, 'Boolean(globalThis.start)')
+    await prepare?.(page)
+    await page.evaluate(
+      `start(${version}, { channel: { url: '${connection.origin}/conflux' }, ${options} })`,
+    )
+    await eventually(page, 'board.status().hasState')
+    return page
+  }
+  return {
+    open,
+    asBob,
+    connection,
+    /** A page of version 1 that has lost its connection. */
+    async openOffline() {
+      const page = await open(1)
+      await page.evaluate('board.ready()')
+      await hasCachedCopy(page)
+      connection.set('down')
+      await eventually(page, '!board.status().connected')
+      return page
+    },
+    async release(version, changes) {
+      await server.close()
+      await deploy(version, changes, Number(new URL(site).port))
+      await server.read('a')
+    },
+    /** The cards without their ids. */
+    cards: async () => (await server.read('a')).state.cards.map(({ id: _, ...card }) => card),
+  }
+}
+
+/** Runs each step in a task of its own, and waits until the browser has stored the result. */
+const work = async (page, ...steps) => {
+  for (const step of steps) await page.evaluate(`void (${step})`)
+  await page.evaluate(async () => {
+    const { journals } = board.node[Symbol.for('conflux.context')]
+    await journals.stored()
+    await journals.set.recovery.keptStates.written
+  })
+}
+const finish = (page) => page.evaluate('board.ready().then(board.settled).then(() => told)')
+const MILK = "append(0, ' milk')"
+
+describe('unsent work is converted', () => {
+  it('if edits, typing and undos build on a method, while another user types', async (t) => {
+    const { openOffline, open, release, asBob, connection, cards } = await setUp(t)
+    const old = await openOffline()
+    await work(old, MILK, "board.perform('add', ['Call'])", "append(1, ' Bob')", "append(0, '!')")
+    await work(old, "board.set('cards', (cards) => cards.slice(1))", 'board.undo()')
+    await closePage(old)
+    await release(2)
+    await asBob((bob) => bob.set('cards', [{ id: 'a', body: 'Please: Buy' }]))
+    connection.set('up')
+    assert.deepEqual(await finish(await open(2)), [])
+    assert.deepEqual(await cards(), [{ body: 'Please: Buy milk!' }, { body: 'Call Bob' }])
+  })
+
+  it("after a newer tab has replaced the room's copy", async (t) => {
+    const { openOffline, open, release, connection, cards } = await setUp(t)
+    const first = await openOffline()
+    await work(first, "board.set('cards', (cards) => [...cards, { id: 'b', text: 'Call' }])")
+    const second = await open(1)
+    await eventually(second, 'board.get().cards.length === 2')
+    await work(second, "append(1, ' Bob')")
+    await closePage(first)
+    await release(2)
+    await second.evaluate(() => board.node.simulate({ isolated: true }))
+    connection.set('up')
+    const page = await open(2)
+    await page.evaluate('board.ready()')
+    await closePage(second)
+    assert.deepEqual(await finish(page), [])
+    assert.deepEqual(await cards(), [{ body: 'Buy' }, { body: 'Call Bob' }])
+  })
+
+  it('across two releases, with edits of the version between them', async (t) => {
+    const { openOffline, open, release, connection, cards } = await setUp(t)
+    const first = await openOffline()
+    await work(first, MILK, "board.perform('add', ['Call'])")
+    await closePage(first)
+    await release(2)
+    const second = await open(2)
+    await eventually(second, "board.get().cards[1]?.body === 'Call'")
+    await work(second, "append(0, ' today')", "append(1, ' Bob')")
+    await closePage(second)
+    await release(3)
+    connection.set('up')
+    assert.deepEqual(await finish(await open(3)), [])
+    assert.deepEqual(await cards(), [{ title: 'Buy milk today' }, { title: 'Call Bob' }])
+  })
+
+  it('by a later page, if the code for that cannot be downloaded', async (t) => {
+    const { openOffline, open, release, connection, cards } = await setUp(t)
+    const old = await openOffline()
+    await work(old, MILK)
+    await closePage(old)
+    await release(2)
+    connection.set('up')
+    const warnings = []
+    const blocked = await open(2, '', (page) => {
+      page.on('console', (message) => warnings.push(message.text()))
+      return page.route('**/sharedmigration.js', (route) => route.abort())
+    })
+    assert.deepEqual(await finish(blocked), [])
+    assert.match(warnings.join(), /older version's edits stay in storage/)
+    assert.deepEqual(await cards(), [{ body: 'Buy' }])
+    await closePage(blocked)
+    assert.deepEqual(await finish(await open(2)), [])
+    assert.deepEqual(await cards(), [{ body: 'Buy milk' }])
+  })
+
+  it('by a page with `migrate`, after one without it has stored the work again', async (t) => {
+    const { openOffline, open, release, connection, cards } = await setUp(t)
+    const old = await openOffline()
+    await work(old, MILK)
+    await closePage(old)
+    const between = await open(2, 'migrate: undefined')
+    await work(between)
+    await closePage(between)
+    await release(3)
+    connection.set('up')
+    assert.deepEqual(await finish(await open(3)), [])
+    assert.deepEqual(await cards(), [{ title: 'Buy milk' }])
+  })
+})
+
+describe('an edit that is not converted', () => {
+  const HANDED_BACK = [['MIGRATION_FAILED', [{ path: ['cards', 'a', 'text'], value: 'Buy milk' }]]]
+  const FAILS = `migrate: (old) => {
+    if (old.cards[0].text !== 'Buy') throw new Error('too long')
+    return (${appOf})(2).migrate(old)
+  }`
+  const WITHOUT = { migrate: undefined, merge: appOf(1).merge }
+  const PAGE_WITHOUT = `migrate: undefined, merge: ${JSON.stringify(WITHOUT.merge)}`
+  for (const [name, { server, page, told = HANDED_BACK, card = { body: 'Buy' } }] of Object.entries(
+    {
+      'is handed back if `migrate` throws for it': { page: FAILS },
+      'is handed back if only the server has `migrate`': { page: 'migrate: undefined' },
+      'is saved as it is if nobody has `migrate`': {
+        server: WITHOUT,
+        page: PAGE_WITHOUT,
+        told: [],
+        card: { text: 'Buy milk' },
+      },
+    },
+  ))
+    it(name, async (t) => {
+      const { openOffline, open, release, connection, cards } = await setUp(t)
+      const old = await openOffline()
+      await work(old, MILK)
+      await closePage(old)
+      await release(2, server)
+      connection.set('up')
+      assert.deepEqual([await finish(await open(2, page)), await cards()], [told, [card]])
+    })
+
+  it('is not handed back if it was saved before the release', async (t) => {
+    const { open, release, connection, cards } = await setUp(t)
+    const old = await open(1)
+    await work(old, 'board.ready()', "append(0, ' fresh')")
+    await finish(old)
+    connection.set('deaf')
+    await work(old, MILK)
+    await until(async () => (await cards())[0].text === 'Buy fresh milk')
+    await closePage(old)
+    await release(2)
+    connection.set('up')
+    assert.deepEqual(await finish(await open(2, 'migrate: undefined')), [])
+    assert.deepEqual(await cards(), [{ body: 'Buy fresh milk' }])
+  })
+})
+
+describe('the state for a conversion', () => {
+  it('is deleted when the work is saved, and no code is loaded without a release', async (t) => {
+    const { openOffline, connection } = await setUp(t)
+    const page = await openOffline()
+    await work(page, MILK)
+    assert.equal(await countKept(page), 1)
+    connection.set('up')
+    await page.evaluate('board.node.reconnect()')
+    await until(async () => (await countKept(page)) === 0)
+    const loaded = await page.evaluate(() =>
+      performance.getEntriesByType('resource').map((it) => it.name),
+    )
+    assert.match(loaded.join(), /sharedengine/)
+    assert.doesNotMatch(loaded.join(), /sharedmigration/)
+  })
+
+  it('is deleted once a later page has saved the work', async (t) => {
+    const { openOffline, open, connection } = await setUp(t)
+    const old = await openOffline()
+    await work(old, MILK)
+    await closePage(old)
+    connection.set('up')
+    await finish(await open(1))
+    const page = await open(1)
+    await until(async () => (await countKept(page)) === 0)
+  })
+
+  it('is deleted by a logout', async (t) => {
+    const page = await (await setUp(t)).openOffline()
+    await work(page, MILK)
+    await page.evaluate(() => import('/background.js').then(({ logout }) => logout()))
+    assert.equal(await countKept(page), 0)
+  })
+})
