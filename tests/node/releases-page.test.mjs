@@ -1,4 +1,4 @@
-// The examples of docs/releases.md. upgrades.test.mjs runs the one with `migrateAction`.
+// The examples of docs/releases.md and docs/migrations.md. upgrades.test.mjs runs the one with `migrateAction`.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { it } from 'node:test'
@@ -9,9 +9,11 @@ import { example, openBoard, optionsIn, when } from './deploy-pages.mjs'
 import { imported as conflux } from './support.mjs'
 
 const [second, rollback, renaming] = await Promise.all(
-  ['Releasing a new version', 'Rolling back', 'Renaming a method'].map(async (name) =>
-    optionsIn(await example('releases', name)),
-  ),
+  [
+    example('releases', '# Releasing a new version'),
+    example('migrations', 'Rolling back'),
+    example('migrations', 'Renaming a method'),
+  ].map(async (code) => optionsIn(await code)),
 )
 const first = { initial: { title: '', notes: [] } }
 
@@ -92,7 +94,7 @@ it('a reducer gets its new shape, and an outdated page asks for a reload', async
     t.after(() => node.close())
     return node
   }
-  const code = (await example('releases', 'With a reducer')).replace(/^import .*|^export /gm, '')
+  const code = (await example('migrations', 'With a reducer')).replace(/^import .*|^export /gm, '')
   const release = (conflux, prepend) =>
     new Function('conflux', 'document', `${code}return node`)(conflux, { body: { prepend } })
 

@@ -123,8 +123,8 @@ describe('a new version of an application', () => {
     }
   })
 
-  it('converts old actions with `migrateAction`, as docs/releases.md shows', async () => {
-    const { code } = (await snippets('docs/releases.md')).find(
+  it('converts old actions with `migrateAction`, as docs/migrations.md shows', async () => {
+    const { code } = (await snippets('docs/migrations.md')).find(
       ({ name }) => name === 'With a reducer, 2',
     )
     const documented = new Function(`return { version: 3, ${code} }`)()
