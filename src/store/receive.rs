@@ -101,7 +101,9 @@ impl<S: Clone + PartialEq> Store<S> {
                 }
             }
             Body::Perform { session, ack, first, requests } => {
-                let numbers = (ack, first);
+                // It would also acknowledge their numbers, which the next page could then not use.
+                let has_forgotten = !is_compatible && session.returns() && requests.is_empty();
+                let numbers = (if has_forgotten { 0 } else { ack }, first);
                 judge.handle_perform(sessions, (from, is_compatible), session, numbers, requests);
             }
             Body::Chunk { session, .. } if !is_compatible => judge.decline(from, session),

@@ -304,9 +304,11 @@ fn a_perform_of_another_version_leaves_its_number_and_its_session_to_the_next_pa
     };
     let requests = vec![Request { method: Some("append".into()), args: "old".into() }];
     let perform = Body::Perform { session, ack: 1, first: 1, requests };
+    let acknowledge = Body::Perform { session, ack: 2, first: 2, requests: Vec::new() };
     for version in [1, 3] {
         cluster.config.version = version;
-        for body in [chunk(0, "old"), perform.clone(), Body::Close { session }] {
+        for body in [chunk(0, "old"), perform.clone(), acknowledge.clone(), Body::Close { session }]
+        {
             cluster.forge(from, leader, body);
         }
     }
