@@ -79,6 +79,8 @@ pub struct Client {
     closed: Option<SessionRef>,
     /// What the own journal lacked when the client became outdated, and stopped writing it.
     last_record: Option<Record>,
+    /// See [`Client::stored_before`].
+    stored_before: u64,
     reads: SortedMap<u64, PendingRead>,
     /// The number of the next read.
     next_read: u64,
@@ -135,6 +137,7 @@ impl Client {
             guest: None,
             closed: None,
             last_record: None,
+            stored_before: 0,
             reads: SortedMap::new(),
             next_read: first_read,
             send_read: first_read,

@@ -28,6 +28,8 @@ impl Client {
             Standing::Outdated(failure) if self.own().queue.is_some() => {
                 let (now, version) = (self.now, self.config.version);
                 self.last_record = self.own_mut().take_record(now, version);
+                let tickets = self.numbered().map(|(_, ticket)| ticket + 1);
+                self.stored_before = tickets.max().unwrap_or(0);
                 self.fail_all(&failure);
                 // Its session must stay as it is, too: not acknowledged, and not closed.
                 let (journal, nonce) = (self.own().journal, self.rng.next_u64());
@@ -310,6 +312,7 @@ mod tests {
         let record = client.take_record().expect("a record");
         let journal = Journal::read(&record.bytes, &[]).expect("a journal");
         assert_eq!((journal.performs().count(), client.take_record()), (1, None));
+        assert_eq!(client.stored_before(), 8);
     }
 
     #[test]

@@ -62,6 +62,12 @@ impl Client {
         held.find_map(|session| session.take_record(now, version))
     }
 
+    /// Of the performs that fail because the client is outdated, those with a lower ticket stay in its
+    /// journal. The others are never applied.
+    pub fn stored_before(&self) -> u64 {
+        self.stored_before
+    }
+
     /// A journal's records up to this one are durable: more may be sent.
     pub fn kept(&mut self, journal: JournalId, number: u64) {
         let session = self.sessions.iter_mut().find(|session| session.journal == journal);

@@ -33,6 +33,12 @@ impl CoreNode {
         self.0.enqueue(Input::Kept(journal, number as u64));
     }
 
+    /// See [`Client::stored_before`].
+    #[wasm_bindgen(js_name = storedBefore)]
+    pub fn stored_before(&self) -> f64 {
+        self.0.core().client().stored_before() as f64
+    }
+
     /// See [`Client::seal`].
     pub fn seal(&self) -> Option<Vec<u8>> {
         self.0.seal()

@@ -106,10 +106,10 @@ export const createHooks = (context) => {
     },
     nothing: (ticket) => context.tickets.settle(ticket, null),
     failed: (ticket, code, message) => {
-      // With `offline`, the next page may send it.
-      const mayBeStored = code === 'OUTDATED' && Boolean(context.options.offline)
-      const hasStopped = context.core.status().phase === 'refused'
-      const error = withApplied(fail(code, message), hasStopped || mayBeStored)
+      const { tickets, core } = context
+      if (code === 'OUTDATED')
+        tickets.storedBefore = Math.max(tickets.storedBefore, core.storedBefore())
+      const error = withApplied(fail(code, message), context.core.status().phase === 'refused')
       // The core and other nodes know only its text. Here it also says where in the user's code it
       // was thrown.
       if (machine.thrown?.message === message) error.cause = machine.thrown

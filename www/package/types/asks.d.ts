@@ -90,6 +90,7 @@ export interface Core {
   startNextJournal(next: number, kept: number): void
   left(log: Uint8Array, tail: Uint8Array): any[]
   predictions(): any[]
+  storedBefore(): number
   recover(
     journal: number,
     log: Uint8Array,

@@ -288,6 +288,7 @@ export class DocumentLink {
     const reversing = this.#connection.undo?.[direction]()
     this.refresh()
     await reversing?.catch((error) => {
+      if (this.host?.isStored(error)) return
       const edits = this.#failed.get(error)?.edits
       this.#reject({ type: direction, label: UNDO, edits }, error)
     })
