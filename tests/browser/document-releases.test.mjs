@@ -3,11 +3,13 @@
 import assert from 'node:assert/strict'
 import path from 'node:path'
 import { after, describe, it } from 'node:test'
+import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
 import { createShared } from '../node/documents.mjs'
 import { imported as conflux, packageDir } from '../node/support.mjs'
 import { appServer, siteOf } from '../relay/app-server.mjs'
 import { eventually as until, folderWith } from '../relay/support.mjs'
+import { release as earlier } from '../releases.mjs'
 import { hasCachedCopy } from './cached-copy.mjs'
 import { startConnection } from './connection.mjs'
 import { serve } from './static.mjs'
@@ -62,12 +64,12 @@ const countKept = (page) =>
     return keys.filter(([kind]) => kind === 'kept').length
   })
 
-const setUp = async (t) => {
+const setUp = async (t, startServer = appServer) => {
   const [origin, data] = [await serve(t, packageDir, { '/': PAGE }), folderWith()]
   let server, rules
   const deploy = async (version, changes, port = 0) => {
     rules = { ...appOf(version), ...changes }
-    server = await appServer(t, {
+    server = await startServer(t, {
       methods: undefined,
       reduce: undefined,
       shared: rules,
@@ -165,6 +167,52 @@ describe('unsent work is converted', () => {
     assert.deepEqual(await cards(), [{ body: 'Buy' }, { body: 'Call Bob' }])
   })
 
+  it('if the page closes right after an edit that builds on a method', async (t) => {
+    const { open, release, connection, cards } = await setUp(t)
+    const old = await open(1)
+    await old.evaluate('board.ready()')
+    connection.set('silent')
+    await work(old, "board.perform('add', ['Call'])", "append(1, ' Bob')")
+    await closePage(old)
+    await release(2)
+    connection.set('up')
+    assert.deepEqual(await finish(await open(2)), [])
+    assert.deepEqual(await cards(), [{ body: 'Buy' }, { body: 'Call Bob' }])
+  })
+
+  it('after a reload has brought the old version once more', async (t) => {
+    const { openOffline, open, release, connection, cards } = await setUp(t)
+    let page = await openOffline()
+    await work(page, "board.perform('add', ['Call'])", "append(1, ' Bob')")
+    await closePage(page)
+    await release(2)
+    connection.set('up')
+    page = await open(1)
+    await eventually(page, 'board.status().outdated')
+    await work(page)
+    await closePage(page)
+    assert.deepEqual(await finish(await open(2)), [])
+    assert.deepEqual(await cards(), [{ body: 'Buy' }, { body: 'Call Bob' }])
+  })
+
+  it("with one id for another tab's item, if `migrate` generates that", async (t) => {
+    const { openOffline, open, release, connection } = await setUp(t)
+    const first = await openOffline()
+    await work(first, "board.set('notes', [{ text: 'Call' }])")
+    const second = await open(1)
+    await eventually(second, 'Boolean(board.get().notes)')
+    await work(second, "board.set('notes', [{ text: 'Call Bob' }])")
+    await Promise.all([first, second].map(closePage))
+    const migrate = ({ notes = [] }) => ({
+      memos: notes.map(({ text }) => ({ id: crypto.randomUUID(), text })),
+    })
+    await release(2, { migrate })
+    connection.set('up')
+    const page = await open(2, `migrate: ${migrate}`)
+    assert.deepEqual(await finish(page), [])
+    assert.deepEqual(await page.evaluate('board.get().memos.map((it) => it.text)'), ['Call Bob'])
+  })
+
   it('across two releases, with edits of the version between them', async (t) => {
     const { openOffline, open, release, connection, cards } = await setUp(t)
     const first = await openOffline()
@@ -181,25 +229,29 @@ describe('unsent work is converted', () => {
     assert.deepEqual(await cards(), [{ title: 'Buy milk today' }, { title: 'Call Bob' }])
   })
 
-  it('by a later page, if the code for that cannot be downloaded', async (t) => {
-    const { openOffline, open, release, connection, cards } = await setUp(t)
-    const old = await openOffline()
-    await work(old, MILK)
-    await closePage(old)
-    await release(2)
-    connection.set('up')
-    const warnings = []
-    const blocked = await open(2, '', (page) => {
-      page.on('console', (message) => warnings.push(message.text()))
-      return page.route('**/sharedmigration.js', (route) => route.abort())
+  for (const [problem, respond] of [
+    ['fails', (route) => route.abort()],
+    ['hangs', () => {}],
+  ])
+    it(`by a later page, if the download of the code for that ${problem}`, async (t) => {
+      const { openOffline, open, release, connection, cards } = await setUp(t)
+      const old = await openOffline()
+      await work(old, MILK)
+      await closePage(old)
+      await release(2)
+      connection.set('up')
+      const warnings = []
+      const blocked = await open(2, '', (page) => {
+        page.on('console', (message) => warnings.push(message.text()))
+        return page.route('**/sharedmigration.js', respond)
+      })
+      assert.deepEqual(await finish(blocked), [])
+      assert.match(warnings.join(), /older version's edits stay in storage/)
+      assert.deepEqual(await cards(), [{ body: 'Buy' }])
+      await closePage(blocked)
+      assert.deepEqual(await finish(await open(2)), [])
+      assert.deepEqual(await cards(), [{ body: 'Buy milk' }])
     })
-    assert.deepEqual(await finish(blocked), [])
-    assert.match(warnings.join(), /older version's edits stay in storage/)
-    assert.deepEqual(await cards(), [{ body: 'Buy' }])
-    await closePage(blocked)
-    assert.deepEqual(await finish(await open(2)), [])
-    assert.deepEqual(await cards(), [{ body: 'Buy milk' }])
-  })
 
   it('by a page with `migrate`, after one without it has stored the work again', async (t) => {
     const { openOffline, open, release, connection, cards } = await setUp(t)
@@ -245,6 +297,40 @@ describe('an edit that is not converted', () => {
       connection.set('up')
       assert.deepEqual([await finish(await open(2, page)), await cards()], [told, [card]])
     })
+
+  const { skip, packageDir: earlierPackage } = earlier('430e2c1')
+  it('is handed back by a server of an earlier release of Conflux', { skip }, async (t) => {
+    const file = path.join(earlierPackage, 'server.js')
+    const { createServer } = await import(pathToFileURL(file))
+    const { openOffline, open, release, connection, cards } = await setUp(t, async (t, options) => {
+      const server = await createServer(options)
+      t.after(() => server.close())
+      return server
+    })
+    const old = await openOffline()
+    await work(old, MILK)
+    await closePage(old)
+    await release(2)
+    connection.set('up')
+    const told = await finish(await open(2, FAILS))
+    assert.deepEqual([told, await cards()], [[['REJECTED', HANDED_BACK[0][1]]], [{ body: 'Buy' }]])
+  })
+
+  it('is handed back if its page was outdated already, unlike the work before it', async (t) => {
+    const { openOffline, open, release, connection, cards } = await setUp(t)
+    const old = await openOffline()
+    await work(old, "board.perform('add', ['Call'])", "append(1, '!')", 'board.undo()')
+    await release(2)
+    connection.set('up')
+    await old.evaluate('board.node.reconnect()')
+    await eventually(old, 'board.status().outdated')
+    await work(old, MILK)
+    await eventually(old, 'told.length > 0')
+    assert.deepEqual(await old.evaluate('told'), [['OUTDATED', HANDED_BACK[0][1]]])
+    await closePage(old)
+    assert.deepEqual(await finish(await open(2)), [])
+    assert.deepEqual(await cards(), [{ body: 'Buy' }, { body: 'Call' }])
+  })
 
   it('is not handed back if it was saved before the release', async (t) => {
     const { open, release, connection, cards } = await setUp(t)

@@ -13,9 +13,9 @@ const contextOf = ({ node }) => node[Symbol.for('conflux.context')]
 /**
  * Version 1 stores `data`, and then makes `edits` without a connection. Version 2 migrates the room,
  * and sends what it has converted them to. `unseen` and `meanwhile` are another user's edits before
- * and after the migration.
+ * and after the migration. `unsaved` is one that the page has seen, but its stored state lacks.
  */
-const release = async (t, { data, edits, unseen, meanwhile, v1, v2, library }) => {
+const release = async (t, { data, edits, unsaved, unseen, meanwhile, v1, v2, library }) => {
   warnings(t)
   const room = randomUUID()
   const open = async (options) => {
@@ -31,6 +31,8 @@ const release = async (t, { data, edits, unseen, meanwhile, v1, v2, library }) =
   if (data) judge.set(() => data)
   await settle(judge, old)
   const saved = { version: 1, json: JSON.stringify(old.node.getState()), actions: [] }
+  if (unsaved) judge.set(unsaved)
+  await settle(judge, old)
   old.node.simulate({ isolated: true })
   for (const edit of edits) await (edit.run ? edit.run(old) : old.set(edit))
   await undefined
@@ -182,6 +184,28 @@ describe('an unsent edit gets the new shape', () => {
       { id: 'b', title: 'two', at: { x: 5 } },
     ]
     expectState(result, { cards: expected })
+  })
+
+  it('in a default that nobody has stored, whose key is renamed', async (t) => {
+    const result = await release(t, {
+      edits: [change(0, { text: 'mine' })],
+      v1: { initial: { cards } },
+      v2: { migrate: ({ cards }) => ({ notes: cards }) },
+    })
+    expectState(result, { notes: [{ id: 'a', text: 'mine' }, cards[1]] })
+  })
+
+  it('in an item without an id that an undo has brought back', async (t) => {
+    const result = await release(t, {
+      data: { cards: [{ text: 'one' }, { text: 'two' }] },
+      edits: [
+        ({ cards }) => ({ cards: cards.slice(1) }),
+        { run: (page) => void page.undo() },
+        change(0, { text: 'mine' }),
+      ],
+      v2: forEachCard((card) => ({ ...card, tags: [] })),
+    })
+    expectState(result, { cards: ['mine', 'two'].map((text) => ({ text, tags: [] })) })
   })
 
   it('in an attached store', async (t) => {
@@ -396,6 +420,31 @@ describe('an edit is not converted if', () => {
   }
 
   const card = { id: 'c', text: 'three' }
+  for (const [name, unsaved, edit] of [
+    [
+      'the text that it was typed in',
+      change(0, { text: 'one and a half' }),
+      change(0, { text: 'one and a half!' }),
+    ],
+    [
+      'the item that it precedes',
+      add(card),
+      ({ cards }) => ({ cards: cards.toSpliced(2, 0, { id: 'd' }) }),
+    ],
+  ])
+    it(`the stored state lacks ${name}`, async (t) => {
+      const merge = { 'cards.*.text': { kind: 'text' } }
+      const v2 = { merge, ...forEachCard((card) => ({ ...card, tags: [] })) }
+      const result = await release(t, {
+        data: { cards },
+        unsaved,
+        edits: [edit],
+        v1: { merge },
+        v2,
+      })
+      assert.match(result.errors.join(), /does not fit/)
+    })
+
   let turns = 0
   for (const [name, migrate, expected] of [
     [

@@ -7,9 +7,19 @@ import { DocumentLink } from '../sync/document/document-link.js'
 /** @import { ChangeMigrator } from '../sync/connection/old-changes.js' */
 /** @import { Connect } from '../sync/document/shared-document.js' */
 
+/** The page shows nothing while it waits for the download, in ms. */
+const LONGEST_DOWNLOAD = 10_000
+
+/** @returns {Promise<typeof import('./sharedmigration.js')>} */
 const loadMigration = () =>
-  import('./sharedmigration.js').catch((error) => {
-    throw fail('CANNOT_LOAD', `a part of the package cannot be loaded (${error.message})`)
+  new Promise((resolve, reject) => {
+    /** @param {string} why */
+    const giveUp = (why) =>
+      reject(fail('CANNOT_LOAD', `a part of the package cannot be loaded (${why})`))
+    const timer = setTimeout(giveUp, LONGEST_DOWNLOAD, 'its download takes too long')
+    import('./sharedmigration.js')
+      .then(resolve, (error) => giveUp(error.message))
+      .finally(() => clearTimeout(timer))
   })
 
 /** @type {ChangeMigrator} */

@@ -2,8 +2,8 @@
 // convert them (migration.js). The room's cached copy is not enough: a newer page may replace it,
 // and it has neither a locally migrated state nor the predicted results of methods.
 //
-// A page with `offline` has at most one record, and only while its work is waiting. Like the copy,
-// the records are deleted when the user logs out or loses access.
+// A page with `offline` writes a record only while its work is waiting. Like the copy, the records
+// are deleted when the user logs out or loses access.
 import { drawSecret, joined } from '../../common/channel.js'
 import { afterOthers } from '../../common/schedule.js'
 import { findFiles, readFile, writeFiles } from '../file-database.js'
@@ -14,24 +14,22 @@ import { findFiles, readFile, writeFiles } from '../file-database.js'
 /**
  * @typedef {object} Info
  * @property {number} version
- * @property {number} time
- * @property {string[]} secrets The journals that it is for.
+ * @property {number} time 0 if the page had no state yet, so that any other record is preferred.
+ * @property {string[]} secrets The journals that it is for, beginning with its page's own.
  * @property {any[]} actions Committed actions, which follow the stored state.
- * @property {Step[]} steps The pending performs that the page showed after those.
+ * @property {Step[]} steps The pending performs that the page showed after those, except for its
+ *   own changes.
  */
 /** @typedef {{ key: string[], about: Info }} Listed */
-/** @typedef {Info & { json: string }} KeptState */
+/** @typedef {{ version: number, json: string, actions: any[], steps: Step[] }} KeptState */
 
 /** A connected page saves its state when a perform has been pending for this long, in ms. */
 const PAUSE = 1_000
-/** A large state waits longer, so that a slow upload does not keep the page busy. */
+/** Saving a large state again waits longer, so that a slow upload does not keep the page busy. */
 const BYTES_PER_MS = 1_000
 
-/** @type {(records: Listed[], secret: string, version: number) => Listed | undefined} */
-const newestFor = (records, secret, version) =>
-  records
-    .filter(({ about }) => about.version === version && about.secrets.includes(secret))
-    .sort((a, b) => b.about.time - a.about.time)[0]
+/** @type {(a: Listed, b: Listed) => number} */
+const newestFirst = (a, b) => b.about.time - a.about.time
 
 export class KeptStates {
   #host
@@ -47,8 +45,8 @@ export class KeptStates {
    * @type {{ ticket: number, state: unknown } | undefined}
    */
   #waiting
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #timer
+  /** @type {{ timer: ReturnType<typeof setTimeout>, time: number } | undefined} */
+  #next
   /**
    * What this page's record has.
    * @type {{ state: unknown, work: string } | undefined}
@@ -76,20 +74,34 @@ export class KeptStates {
   /** Call this after each perform, and after each turn of the core. */
   update() {
     if (!this.#group) return
-    const { tickets, channel } = this.#host
-    const [[ticket], before] = [tickets.performs.keys(), this.#waiting]
-    if (ticket !== before?.ticket) this.cancel()
+    const [[ticket], before] = [this.#host.tickets.performs.keys(), this.#waiting]
+    // Work that makes progress needs no record, but one that exists must stay current.
+    if (ticket === undefined || (ticket !== before?.ticket && !this.#saved)) this.cancel()
     this.#waiting = ticket === undefined ? undefined : { ticket, state: this.#host.committed() }
-    if (this.#waiting) {
-      const pause = channel.connected ? PAUSE + this.#size / BYTES_PER_MS : 0
-      this.#timer ??= setTimeout(() => this.#save(), pause)
-    } else if (before) this.#handleIdle(before.state)
+    if (this.#waiting) this.#schedule(this.#waiting.state)
+    else if (before || this.#saved) this.#handleIdle(before?.state)
+  }
+
+  /** @param {unknown} state */
+  #schedule(state) {
+    const { channel, tickets } = this.#host
+    if (this.#next && this.#next.time <= performance.now()) return
+    const names = [...tickets.performs.values()].map(({ name }) => name)
+    // Only a record has the prediction that such an edit may need, and the page may close at once.
+    const followsMethod = names.at(-1) === 'dispatch' && names.some((name) => name !== 'dispatch')
+    const pause =
+      (channel.connected && !followsMethod ? PAUSE : 0) +
+      (state === this.#saved?.state ? 0 : this.#size / BYTES_PER_MS)
+    const time = performance.now() + pause
+    if (this.#next && this.#next.time <= time) return
+    this.cancel()
+    this.#next = { timer: setTimeout(() => this.#save(), pause), time }
   }
 
   /** Cancels the next save. */
   cancel() {
-    clearTimeout(this.#timer)
-    this.#timer = undefined
+    clearTimeout(this.#next?.timer)
+    this.#next = undefined
   }
 
   /**
@@ -105,11 +117,11 @@ export class KeptStates {
   }
 
   #save() {
-    this.#timer = undefined
+    this.#next = undefined
     const { core, tickets } = this.#host
-    // The journal has the page's own changes, so those alone need no new record.
+    const { own } = this.#journals
     const others = [...tickets.performs].filter(([, it]) => it.isStored || it.name !== 'dispatch')
-    const work = `${this.#journals.own.secret} ${others.map(([ticket]) => ticket)}`
+    const work = `${own.secret} ${others.map(([ticket]) => ticket)}`
     const state = this.#host.committed()
     if (state === this.#saved?.state && work === this.#saved?.work) return
     const parts = core().predictions()
@@ -118,15 +130,21 @@ export class KeptStates {
       seq: parts[3 * i + 1],
       action: JSON.parse(parts[3 * i + 2]),
     }))
-    this.#write(state, work, steps)
+    // The journal has the page's own changes. A method's change has the name of the method.
+    this.#write(
+      state,
+      work,
+      steps.filter(({ secret, action }) => secret !== own.secret || action?.method),
+    )
   }
 
   /** @type {(state: unknown, work: string, steps: Step[]) => void} */
   #write(state, work, steps) {
     const { own, recovery } = this.#journals
-    const { version = 1 } = this.#host.options
+    const { options, core } = this.#host
+    const time = core().status().hasState ? Date.now() : 0
     const secrets = [own.secret, ...(recovery?.secrets ?? [])]
-    const about = { version, time: Date.now(), secrets, actions: [], steps }
+    const about = { version: options.version ?? 1, time, secrets, actions: [], steps }
     const isNewState = state !== this.#saved?.state
     this.#saved = { state, work }
     this.#enqueue(async (group) => {
@@ -162,39 +180,38 @@ export class KeptStates {
     return this.written
   }
 
-  /** @returns {Promise<Listed[]>} */
+  /** @returns {Promise<Listed[]>} The newest first. */
   async #list() {
-    return this.#group ? Object(await findFiles(this.#group)) : []
+    return this.#group ? Object(await findFiles(this.#group)).sort(newestFirst) : []
   }
 
   /**
-   * The states for the changes of one version, each with the journals that it is best for. A journal
-   * without a record gets the browser's stored state, if that has this version.
+   * The states of one version that these journals' changes may fit, the most likely first. The
+   * browser's stored state is among them, because it can be newer than any record.
    * @type {(secrets: string[], version: number) => Promise<KeptState[]>}
    */
   async find(secrets, version) {
-    const records = await this.#list()
+    const records = (await this.#list()).filter(
+      ({ about }) => about.version === version && about.secrets.some((it) => secrets.includes(it)),
+    )
+    /** @type {(KeptState & { time: number })[]} */
     const states = []
-    for (const record of records) {
-      const served = secrets.filter((secret) => newestFor(records, secret, version) === record)
-      const bytes = served.length > 0 && (await readFile(record.key))
-      if (bytes)
-        states.push({ ...record.about, secrets: served, json: new TextDecoder().decode(bytes) })
+    for (const { key, about } of records) {
+      const bytes = await readFile(key)
+      if (bytes) states.push({ ...about, json: new TextDecoder().decode(bytes) })
     }
-    const served = states.flatMap((state) => state.secrets)
-    const others = secrets.filter((secret) => !served.includes(secret))
-    const saved = others.length > 0 && (await this.#host.readSaved(version))
-    if (!saved || saved.version !== version) return states
-    const { json, actions } = saved
-    const about = { version, time: Date.now(), secrets: others, actions, steps: [] }
+    const saved = await this.#host.readSaved(version)
+    if (saved?.version !== version) return states
+    const about = { version, time: 1, secrets, actions: saved.actions, steps: [] }
     // This page will replace the copy, and the conversion may have to be repeated.
-    const bytes = new TextEncoder().encode(json)
-    await this.#enqueue((group) => this.#put([...group, drawSecret()], about, bytes))
-    return [...states, { ...about, json }]
+    const bytes = new TextEncoder().encode(saved.json)
+    await this.#enqueue((group) => this.#put([...group, `${secrets[0]} ${version}`], about, bytes))
+    return [...states, { ...about, json: saved.json }].sort((a, b) => b.time - a.time)
   }
 
   /**
-   * Deletes the records that no journal needs.
+   * Deletes the records that no journal needs. A journal needs those that begin with it, and the
+   * newest one of each version.
    * @param {() => Promise<string[]>} listSecrets Lists the stored journals.
    */
   prune(listSecrets) {
@@ -202,10 +219,14 @@ export class KeptStates {
       const records = await this.#list()
       // Read after the records, because a journal is older than its record.
       const secrets = records.length > 0 ? await listSecrets() : []
+      /** @type {(secret: string, version: number) => Listed | undefined} */
+      const newestFor = (secret, version) =>
+        records.find(({ about }) => about.version === version && about.secrets.includes(secret))
       /** @param {Listed} record */
       const isNeeded = (record) =>
         record.key.at(-1) === this.#id ||
-        secrets.some((secret) => newestFor(records, secret, record.about.version) === record)
+        secrets.includes(record.about.secrets[0]) ||
+        secrets.some((secret) => newestFor(secret, record.about.version) === record)
       const unneeded = records.filter((record) => !isNeeded(record))
       if (unneeded.length > 0) await writeFiles(...unneeded.map(({ key }) => ({ key })))
     })

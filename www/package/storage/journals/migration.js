@@ -24,43 +24,65 @@ import { within } from '../database.js'
  */
 export const asWritten = (call) => {
   const { unconverted, ...change } = Object(call.name === 'dispatch' && call.args[0])
-  return unconverted ? { ...call, args: [change], version: unconverted.version } : call
+  if (!unconverted) return call
+  return { ...call, args: [unconverted.change ?? change], version: unconverted.version }
 }
 
 /** @type {(host: JournalHost, call: StoredCall) => boolean} */
-export const isOldChange = ({ options, machine }, { name, args, version }) =>
+const isOldChange = ({ options, machine }, { name, args, version }) =>
   version < (options.version ?? 1) &&
   name === 'dispatch' &&
   Boolean(machine.hooks.isChange?.(args[0]))
 
 /**
- * Puts stored changes among the performs that their page showed. An edit may build on any of those,
- * such as a card that a method or another tab has added.
- * @type {(shown: Step[], calls: StoredCall[]) => (Step & { call?: StoredCall })[]}
+ * Puts stored calls among the performs that a page showed. An edit may build on any of those, such
+ * as a card that another tab has added. A method stands for its prediction, whichever page has kept
+ * that.
+ * @type {(shown: Step[], calls: StoredCall[], predicted: Step[]) => (Step & { call?: StoredCall })[]}
  */
-const inOrder = (shown, calls) => {
-  const steps = [...shown]
-  for (const call of calls) {
-    const { secret, seq, args } = call
-    const found = steps.findIndex((step) => step.secret === secret && step.seq >= seq)
-    const step = { secret, seq, action: args[0], call }
-    if (found < 0) steps.push(step)
-    else steps.splice(found, Number(steps[found].seq === seq), step)
-  }
-  return steps
+const inOrder = (shown, calls, predicted) => {
+  const actions = new Map(predicted.map((it) => [`${it.secret} ${it.seq}`, it.action]))
+  /** @param {Step} step */
+  const isSettled = (step) => !calls.some((it) => it.secret === step.secret && it.seq <= step.seq)
+  return [
+    ...shown.filter(isSettled),
+    ...calls.map((call) => {
+      const { secret, seq, name, args } = call
+      if (name === 'dispatch') return { secret, seq, action: args[0], call }
+      return { secret, seq, action: actions.get(`${secret} ${seq}`) }
+    }),
+  ]
 }
 
-/** @type {(host: JournalHost, state: KeptState, calls: StoredCall[]) => Promise<[StoredCall, Conversion][]>} */
-const convertOn = async ({ machine: { hooks } }, state, calls) => {
-  const steps = inOrder(state.steps, calls).filter(({ action }) => hooks.isChange?.(action))
-  const changes = steps.map(({ action }) => action)
-  try {
-    const results = await /** @type {MigrateChanges} */ (hooks.migrateChanges)(state, changes)
-    return steps.flatMap(({ call }, i) => (call ? [[call, results[i]]] : []))
-  } catch (/** @type {any} */ error) {
-    if (error?.code === 'CANNOT_LOAD') throw error
-    return calls.map((call) => [call, { error }])
+/**
+ * Converts the changes of one version, on the state that most of them fit.
+ * @type {(host: JournalHost, states: KeptState[], calls: StoredCall[]) => Promise<Map<StoredCall, Conversion>>}
+ */
+const convertOnBest = async (host, states, calls) => {
+  const { isChange, migrateChanges } = host.machine.hooks
+  const changes = calls.filter((call) => isOldChange(host, call))
+  /** @type {(error: unknown) => Map<StoredCall, Conversion>} */
+  const allFailed = (error) => new Map(changes.map((call) => [call, { error }]))
+  /** @param {KeptState} state */
+  const convertOn = async (state) => {
+    // The last prediction of a perform counts.
+    const predicted = [...states, state].flatMap(({ steps }) => steps)
+    const steps = inOrder(state.steps, calls, predicted).filter(({ action }) => isChange?.(action))
+    const actions = steps.map(({ action }) => action)
+    const results = await /** @type {MigrateChanges} */ (migrateChanges)(state, actions)
+    return new Map(steps.flatMap(({ call }, i) => (call ? [[call, results[i]]] : [])))
   }
+  let [best, fewest] = [allFailed(new Error('this browser has no state of that version')), Infinity]
+  for (const state of states) {
+    const conversions = await convertOn(state).catch((error) => {
+      if (error?.code === 'CANNOT_LOAD') throw error
+      return allFailed(error)
+    })
+    const failures = [...conversions.values()].filter(({ change }) => !change).length
+    if (failures < fewest) [best, fewest] = [conversions, failures]
+    if (failures === 0) break
+  }
+  return best
 }
 
 /**
@@ -72,16 +94,13 @@ const convertOn = async ({ machine: { hooks } }, state, calls) => {
  */
 export const migrateChanges = async (host, keptStates, calls) => {
   const old = host.machine.hooks.migrateChanges ? calls.filter((it) => isOldChange(host, it)) : []
-  const error = new Error('this browser has no state of that version')
   /** @type {Map<StoredCall, Conversion>} */
-  const conversions = new Map(old.map((call) => [call, { error }]))
+  const conversions = new Map()
   for (const version of new Set(old.map((call) => call.version))) {
-    const batch = old.filter((call) => call.version === version)
+    const batch = calls.filter((call) => call.version === version)
     const secrets = [...new Set(batch.map(({ secret }) => secret))]
-    for (const state of await within(keptStates.find(secrets, version)).catch(() => [])) {
-      const served = batch.filter(({ secret }) => state.secrets.includes(secret))
-      for (const entry of await convertOn(host, state, served)) conversions.set(...entry)
-    }
+    const states = await within(keptStates.find(secrets, version)).catch(() => [])
+    for (const entry of await convertOnBest(host, states, batch)) conversions.set(...entry)
   }
   return conversions
 }
@@ -99,8 +118,13 @@ export const migrateCall = (host, stored, { change, error } = {}) => {
   const call = migratePerform(host, stored)
   if (!isOldChange(host, stored) || JSON.stringify(call) !== JSON.stringify([name, args]))
     return call
-  const unconverted = { version, ...(error && { reason: `${error.message ?? error}` }) }
-  return [name, [change ?? { ...Object(args[0]), unconverted }]]
+  if (change) return [name, [change]]
+  const original = Object(args[0])
+  if (!error) return [name, [{ ...original, unconverted: { version } }]]
+  // The judge of an earlier release ignores the mark, but rejects a change that has no content.
+  const { type, label, id } = original
+  const unconverted = { version, reason: `${error.message ?? error}`, change: original }
+  return [name, [{ type, label, ...(id && { id }), unconverted }]]
 }
 
 /**

@@ -12,7 +12,7 @@ import { transition } from './journal-state.js'
 import { KeptStates } from './kept-states.js'
 import { recoverOutbox, removeOutbox } from './legacy.js'
 import { LoadedJournal } from './loaded.js'
-import { isOldChange, migrateChanges } from './migration.js'
+import { migrateChanges } from './migration.js'
 import { noteOwner, reportGuestWork, keepForOwner } from './others.js'
 import { StoredJournals, byAge, callsOf } from './stored-journals.js'
 import { keysWith, readAll, readTails, removeTail } from './tails.js'
@@ -248,9 +248,9 @@ export class Recovery {
       // After a logout, only a connection shows that the user is still there.
       const isThere = !user.hasLoggedOut || this.#host.channel.connected
       if (!isCurrent() || !isThere || owner !== user.stamp.user) return true
+      const { version = 1 } = this.#host.options
       /** @param {Finding} finding */
-      const mustWait = ({ calls }) =>
-        !conversions && calls.some((it) => isOldChange(this.#host, it))
+      const mustWait = ({ calls }) => !conversions && calls.some((it) => it.version < version)
       const valid = findings.filter((it) => it.isValid() && !mustWait(it)).reverse()
       isPending =
         valid.length < findings.length || valid.some(({ observation }) => observation.isLocked)

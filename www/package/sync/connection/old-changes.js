@@ -10,13 +10,14 @@ import { isEqual, toShared } from '../data/scope.js'
 import { META, getIn, isContainer, isPlain, pick, setIn } from '../data/values.js'
 import { Draft } from '../merge/draft.js'
 import { isGlobal, keySource } from '../merge/identity.js'
-import { adopt, applyEdits, editsTo } from '../merge/merge-state.js'
+import { adopt, applyEdits, editsTo, undoOf } from '../merge/merge-state.js'
 import { MergeWriter, neededDefaults } from '../merge/merge-writer.js'
 import { valuesAfter } from '../merge/migrated-edit.js'
 import { MigrationRuns } from '../merge/migration-runs.js'
-import { Editor } from '../merge/operations.js'
+import { Editor, finderFor } from '../merge/operations.js'
 import { splitRuns } from '../merge/runs.js'
 import { textEditsIn } from '../merge/text-edits.js'
+import { historyOf } from '../merge/text-history.js'
 import { fitText } from '../merge/text-judge.js'
 import { applyChange } from '../patches/patch-change.js'
 import { PatchWriter } from '../patches/patch-writer.js'
@@ -27,7 +28,7 @@ import { replacement } from '../patches/patch.js'
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Migration } from '../merge/migration-runs.js' */
-/** @import { Edit } from '../merge/operations.js' */
+/** @import { Edit, PackedEdit } from '../merge/operations.js' */
 /** @import { Model } from '../node/node-options.js' */
 /**
  * @callback ChangeMigrator
@@ -38,6 +39,22 @@ import { replacement } from '../patches/patch.js'
  */
 
 /**
+ * An edit as it applies to a draft. Returns nothing if its place would be a guess, because its
+ * author saw another state, or if the draft has the edit already.
+ * @type {(edit: Edit, draft: Draft, isUndo: boolean) => Edit | undefined}
+ */
+const placed = (edit, draft, isUndo) => {
+  if (edit.op === 'text') {
+    const cell = draft.find(edit.path)
+    const [fitted, isEstimate] = fitText(edit, cell, isUndo)
+    return isEstimate || historyOf(cell).edits.includes(edit.id) ? undefined : fitted
+  }
+  if (isUndo || (edit.op !== 'add' && edit.op !== 'move') || edit.before === undefined) return edit
+  const list = draft.find(edit.op === 'add' ? edit.path : edit.to)
+  return list?.isList && finderFor(list)(edit.before) ? edit : undefined
+}
+
+/**
  * Applies a change in either format. Returns nothing if one of its edits does not fit.
  * @type {(state: Slices, change: any) => Slices | undefined}
  */
@@ -45,10 +62,9 @@ const tryChange = (state, change) => {
   if (!change.edits) return applyChange(state, change, [])
   const draft = new Draft(state)
   const editor = new Editor(draft)
-  const fits = splitRuns(change.edits).every((edit) => {
-    const [placed] =
-      edit.op === 'text' ? fitText(edit, draft.find(edit.path), change.label === UNDO) : [edit]
-    return editor.apply(placed) === 'applied'
+  const fits = splitRuns(change.edits).every((given) => {
+    const edit = placed(given, draft, change.label === UNDO)
+    return edit && editor.apply(edit) === 'applied'
   })
   return fits ? draft.state : undefined
 }
@@ -134,6 +150,11 @@ class Conversion {
   #migrated
   /** The migrated state with the converted changes so far. It has keys even without `merge`. */
   #state
+  /**
+   * The edits that undo each converted change, by its `id`.
+   * @type {Map<string, PackedEdit[]>}
+   */
+  #inverses = new Map()
 
   /**
    * @param {Model} model
@@ -160,7 +181,8 @@ class Conversion {
     const { first } = this.#runs
     this.#parts = synced.filter(({ name }) => name in first)
     const slices = writeParts(this.#parts, {}, first)
-    const old = model.merge && setIn(this.#old, [META, 'unused'], [])
+    // Without the first values, because the room has not migrated those, and derives their keys anew.
+    const old = model.merge && setIn(stored, [META, 'unused'], [])
     const [, merge] = adopt(slices, this.#parts, model.merge ?? {}, old)
     this.#state = this.#migrated = { ...slices, [META]: { merge, unused: [] } }
   }
@@ -185,10 +207,26 @@ class Conversion {
     const after = this.#runsOn(old)
     if (Object.keys(after.first).length !== this.#parts.length)
       throw new Error('it changes which synced paths have a value')
-    const [converted, state] = this.#rewrite(change, after)
+    const [converted, state] = this.#asInverse(change) ?? this.#rewrite(change, after)
+    if (change.id && converted.edits)
+      this.#inverses.set(change.id, undoOf(Object(converted), this.#state)?.edits ?? [])
     const defaults = change.defaults && { defaults: this.#defaultsFor(converted) }
     ;[this.#old, this.#runs, this.#state] = [old, after, state]
     return { ...converted, ...defaults }
+  }
+
+  /**
+   * An undo of converted changes becomes their inverse, as the judge will make it
+   * (node/real-inverses.js). Its items then return with the keys that later edits use.
+   * @type {(change: Action) => [Action, Slices] | undefined}
+   */
+  #asInverse({ label, id, reverts }) {
+    /** @type {(PackedEdit[] | undefined)[]} */
+    const known = [...new Set(reverts)].map((id) => this.#inverses.get(id))
+    if (known.length === 0 || known.includes(undefined)) return undefined
+    const undo = { type: CHANGE, label, ...(id && { id }), reverts, edits: known.flat() }
+    const state = tryChange(this.#state, undo)
+    return state && [undo, state]
   }
 
   /** @type {(change: Action, after: MigrationRuns) => [Action, Slices]} */

@@ -141,7 +141,7 @@ export class MergeWriter {
     this.#newKey = newKey
     const { parts, merge = {} } = (this.#model = model)
     this.#warn = isDevelopment() ? warn : undefined
-    if (model.root) this.unsaved = new UnsavedWork(this.#longValues)
+    if (model.root) this.unsaved = new UnsavedWork(this.#longValues, () => this.#draft)
     this.#parts = parts
     this.#rules = merge
     this.#draft = new Draft({ [META]: { merge: { paths: [], rules: merge, ids: {} } } }, parts)

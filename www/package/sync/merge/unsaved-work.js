@@ -48,9 +48,14 @@ export class UnsavedWork {
    */
   #ids = new Map()
   #longValues
+  #shown
 
-  /** @param {LongValues} longValues */
-  constructor(longValues) {
+  /**
+   * @param {LongValues} longValues
+   * @param {() => Draft} shown What the page shows now.
+   */
+  constructor(longValues, shown) {
+    this.#shown = shown
     this.#longValues = longValues
   }
 
@@ -135,6 +140,7 @@ export class UnsavedWork {
   ofFailure(edits) {
     return splitRuns(edits).map((edit) => {
       // The page has never shown an older version's edit that it could not convert.
+      this.#noteIds(edit.path, this.#shown())
       this.#inferText(edit)
       const isDifference = edit.op === 'splice' || edit.op === 'delta'
       const whole = (isDifference && this.#longValues.find(edit.path)?.latest) || edit
