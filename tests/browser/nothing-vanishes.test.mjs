@@ -1,9 +1,10 @@
-// The checker in tests/checker, with users whose pages have `offline`, and also reload and crash.
+// The checker in tests/checker, with users in a browser. They have several tabs, which reload and crash.
 /* global user */
 import { after, it } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { checkSeeds } from '../checker/check.mjs'
 import { startServer } from '../checker/server.mjs'
+import { OFFLINE_USERS } from '../checker/steps.mjs'
 import { packageDir } from '../node/support.mjs'
 import { bundlePage } from './bundle-page.mjs'
 import { serve } from './static.mjs'
@@ -23,40 +24,45 @@ const flushStorage = async () => {
   }
 }
 
-const openUser = async (origin, { report, ...query }) => {
+const openDevice = async (origin, device) => {
   const context = await browser.newContext(VISIBLE)
-  await context.exposeFunction('report', report)
-  context.on('weberror', (event) => report({ is: 'uncaught', stack: event.error().stack }))
-  let page = await context.newPage()
-  const call = (name) => (argument) =>
-    page.evaluate(([name, argument]) => user[name](argument), [name, argument])
-  const load = async () => {
-    await page.goto(`${origin}/?${new URLSearchParams(query)}`)
+  const offline = OFFLINE_USERS.includes(device.name) ? device.name : undefined
+  /** A tab that has left the app is used again, which is faster than a new one. */
+  const idleTabs = []
+  const reports = new Map()
+  await context.exposeBinding('report', ({ page }, event) => reports.get(page)(event))
+  context.on('weberror', (event) =>
+    reports.get(event.page())({ is: 'uncaught', stack: event.error().stack }),
+  )
+
+  const open = async (releases, report) => {
+    const page = idleTabs.pop() ?? (await context.newPage())
+    const call = (name) => (argument) =>
+      page.evaluate(([name, argument]) => user[name](argument), [name, argument])
+    reports.set(page, report)
+    const query = encodeURIComponent(JSON.stringify({ ...device, offline, releases }))
+    await page.goto(`${origin}/?${query}`)
     await call('loaded')()
+    const names = ['ready', 'view', 'take', 'save', 'expire', 'catchUp']
+    return {
+      ...Object.fromEntries(names.map((name) => [name, call(name)])),
+      mayClose: () => true,
+      close: () => page.goto(`${origin}/elsewhere.html`).then(() => idleTabs.push(page)),
+      crash: () => page.evaluate(flushStorage).then(() => crash(page)),
+    }
   }
-  await load()
-  const names = ['ready', 'view', 'take', 'save', 'catchUp']
-  return {
-    ...Object.fromEntries(names.map((name) => [name, call(name)])),
-    reload: load,
-    async crash() {
-      await page.evaluate(flushStorage)
-      await crash(page)
-      page = await context.newPage()
-      await load()
-    },
-    close: () => context.close(),
-  }
+  return { open, close: () => context.close() }
 }
 
-it('what users write is saved or handed back, also through reloads and crashes', async (t) => {
+it('what users write is saved or handed back, also through reloads, crashes and releases', async (t) => {
   const file = fileURLToPath(new URL('../checker/page.js', import.meta.url))
   // The package's `sideEffects: false` does not apply to clock.mjs.
   const options = { external: ['/shared.js', '/text.js'], ignoreAnnotations: true }
   const origin = await serve(t, packageDir, {
     '/': '<!doctype html><body><script type="module" src="checker.js"></script>',
+    '/elsewhere.html': '<!doctype html>',
     '/checker.js': await bundlePage(file, options),
   })
   const server = await startServer(t, [origin])
-  await checkSeeds(t, { server, openUser: (user) => openUser(origin, user) }, { turns: 30 })
+  await checkSeeds(t, { server, openDevice: (device) => openDevice(origin, device) }, { turns: 24 })
 })

@@ -1,12 +1,10 @@
-// The checker's app: a board with columns of cards. It runs in pages and on the server.
+// A board with columns of cards, and the edits that users make to it.
 //
 // Every character and every id is used only once, so each can be followed through a run. The checker
 // calls them marks.
 
 /** `validate` and the method reject characters from this code on. */
 export const FORBIDDEN = 0xac00
-/** `validate` keeps a column from growing beyond so many cards, so it can reject a move or an undo. */
-const MOST_CARDS = 4
 
 export const cardsOf = ({ columns }) => columns.flatMap(({ cards }) => cards)
 export const findCard = (state, id) => cardsOf(state).find((card) => card.id === id)
@@ -54,34 +52,3 @@ export const placesOf = ({ columns }) =>
       ...[...card.text].map((character) => [character, card.id]),
     ]),
   ])
-
-/** The marks in a text, an item, a list of them, or the step that a method got. */
-export const marksIn = (value) => {
-  if (typeof value === 'string') return [...value]
-  if (Array.isArray(value)) return value.flatMap(marksIn)
-  return value ? [value.id ?? [], marksIn(value.text), marksIn(value.cards)].flat() : []
-}
-
-const isForbidden = (text = '') => [...text].some((it) => it.charCodeAt(0) >= FORBIDDEN)
-
-export const rules = {
-  initial: {
-    columns: [
-      { id: 'todo', cards: [{ id: 'first', text: '123' }] },
-      { id: 'done', cards: [{ id: 'second', text: '456' }] },
-    ],
-  },
-  merge: { 'columns.*.cards.*.text': { kind: 'text' } },
-  methods: {
-    edit(step) {
-      // The page predicts a success.
-      if (!this.optimistic && isForbidden(step.text)) return new Error('Forbidden character')
-      return edited(this.getProvisionalState(), step) ?? new Error('The item is gone')
-    },
-  },
-  validate(_change, state, _performer, next) {
-    if (cardsOf(next).some(({ text }) => isForbidden(text))) return 'Forbidden character'
-    const longest = ({ columns }) => Math.max(MOST_CARDS, ...columns.map((it) => it.cards.length))
-    return longest(next) <= longest(state) || 'The column is full'
-  },
-}

@@ -5,10 +5,12 @@ import { isDeepStrictEqual } from 'node:util'
 import { format } from './board.mjs'
 import { faultsOf } from './oracle.mjs'
 import { play } from './play.mjs'
+import { fatesOf } from './releases.mjs'
 import { createSteps } from './steps.mjs'
 
 const { CONFLUX_SEED = 1, CONFLUX_SEEDS = 1, CONFLUX_STEPS, CONFLUX_WITHOUT = '' } = process.env
-const ONLY = new RegExp(process.env.CONFLUX_ONLY ?? '')
+/** Handing back an edit that cannot be converted keeps the rule, so it fails a run only on request. */
+const ONLY = new RegExp(process.env.CONFLUX_ONLY ?? '^(?!unconverted)')
 /** How long to shrink a failure, in seconds. */
 const SHRINK = Number(process.env.CONFLUX_SHRINK ?? 120)
 
@@ -44,7 +46,9 @@ const describe = (run) =>
   [
     ...faultsOf(run).map(({ kind, message }) => `${kind}: ${message}`),
     `CONFLUX_STEPS='[\n${run.steps.map((step) => JSON.stringify(step)).join(',\n')}]'`,
-    ...(run.commits ?? []).map(({ user = 'initial', state }) => `${user}: ${format(state)}`),
+    ...(run.commits ?? []).map(
+      ({ user = 'initial', version, state }) => `${user}, version ${version}: ${format(state)}`,
+    ),
     ...run.events
       .filter(({ is }) => is === 'rejected')
       .map(({ user, code, parts }) => `${user} got ${code} with ${JSON.stringify(parts)}`),
@@ -60,25 +64,29 @@ export const check = async (world, source, title) => {
 
 /**
  * @param {import('node:test').TestContext} t
- * @param {object} world The `server` and `openUser` for play.mjs.
+ * @param {object} world The `server` and `openDevice` for play.mjs.
  * @param {{ turns: number, without?: string[] }} options A turn is one or a few steps of one user.
  */
 export const checkSeeds = async (t, world, { turns, without = [] }) => {
   t.mock.method(console, 'warn', () => {})
   if (CONFLUX_STEPS) return void (await check(world, () => JSON.parse(CONFLUX_STEPS), 'replay'))
-  const totals = {}
-  const count = (name) => (totals[name] = (totals[name] ?? 0) + 1)
+  const [totals, fates, seedsWithUnconverted] = [{}, {}, []]
+  const count = (table, name) => (table[name] = (table[name] ?? 0) + 1)
   for (let i = 0; i < Number(CONFLUX_SEEDS); i++) {
     const seed = Number(CONFLUX_SEED) + i
     const next = createSteps(seed, [...without, ...CONFLUX_WITHOUT.split(',')])
     async function* source(viewOf) {
-      for (let turn = 0; turn < turns; turn++) yield* await next(viewOf)
+      for (let turn = 0; turn < turns; turn++) yield* next(viewOf)
     }
     await t.test(`seed ${seed}`, async () => {
-      const { steps, events } = await check(world, source, `CONFLUX_SEED=${seed}`)
-      for (const step of steps) count(step.do)
-      for (const { code } of events) if (code) count(code)
+      const run = await check(world, source, `CONFLUX_SEED=${seed}`)
+      for (const step of run.steps) count(totals, step.do)
+      for (const { code } of run.events) if (code) count(totals, code)
+      for (const fate of fatesOf(run)) count(fates, fate)
+      if (faultsOf(run).some(({ kind }) => kind === 'unconverted')) seedsWithUnconverted.push(seed)
     })
   }
   t.diagnostic(JSON.stringify(totals))
+  t.diagnostic(`edits that were pending at a release: ${JSON.stringify(fates)}`)
+  t.diagnostic(`seeds with CONFLUX_ONLY=unconverted faults: [${seedsWithUnconverted}]`)
 }

@@ -1,14 +1,19 @@
 // Judges a run by this rule: each character typed into a text and each added item is saved, or handed
 // back to its author. Afterwards, only a deliberate removal takes it away.
 //
-// A run has `commits`, the room's saved states in order, and `events`, each of one `user`:
+// A run has `commits`, the room's saved states in order, and `events`, each of one `user` and `tab`:
 // - `edit`: a step, with the marks that it `added` and `removed`, and the page `before` and `after`.
+//   `isStored` says that the page had `offline`, and was not outdated.
 // - `undo`: the same for an undo or redo, as the page showed it.
-// - `rejected`: a call of `onRejected`, with the `marks` that it handed back or `estimated`.
+// - `rejected`: a call of `onRejected`, with the `marks` that it handed back or `estimated`. It has
+//   called the `unsaved` ones certainly not saved.
+// - `misshapen`: a `state` that a page or the room had, and that does not fit its `version`.
 // - `uncaught`: an exception in a browser's page, with its `stack`.
 import { isDeepStrictEqual } from 'node:util'
 import { format, placesOf } from './board.mjs'
 import { misplaced } from './order.mjs'
+import { misshapen, savedAndDropped, unconverted } from './releases.mjs'
+import { TABS } from './steps.mjs'
 
 /** Each disappearance of a mark. `chain` is the mark, and the items around it that went with it. */
 const findRemovals = (commits) =>
@@ -23,10 +28,10 @@ const findRemovals = (commits) =>
 
 const touches = ({ added = [], removed = [] }, mark) => [...added, ...removed].includes(mark)
 
-/** A user's last event that added or removed a mark, and their events since. */
-const lastTouch = (events, user, mark) => {
+/** A user's last event that added or removed a mark, in one tab or in any, and their events since. */
+const lastTouch = (events, user, mark, tab) => {
   const own = events.filter((event) => event.user === user)
-  const index = own.findLastIndex((event) => touches(event, mark))
+  const index = own.findLastIndex((it) => touches(it, mark) && it.tab === (tab ?? it.tab))
   return { last: own[index], since: own.slice(index + 1) }
 }
 
@@ -56,7 +61,10 @@ function* unreported({ commits, events, authors }) {
   for (const [mark, user] of authors) {
     if (commits.some(({ parents }) => parents.has(mark))) continue
     if (lastTouch(events, user, mark).last.removed.includes(mark)) continue
-    if (events.some((event) => event.user === user && handsBack(event, mark))) continue
+    // What `offline` has stored is for the next page to send.
+    const { isStored } = events.find(({ is, added }) => is === 'edit' && added.includes(mark))
+    const reports = events.filter((event) => event.user === user && handsBack(event, mark))
+    if (reports.some(({ code }) => !isStored || code !== 'OUTDATED')) continue
     yield `${user}'s ${mark} was neither saved nor handed back`
   }
 }
@@ -91,11 +99,13 @@ function* partlyRestored({ removals, commits }) {
 /** Saved and gone, although the user who removed it never meant to, or has undone that. */
 function* vanished({ removals, events, commits }) {
   for (const { mark, user, chain } of new Map(removals.map((it) => [it.mark, it])).values()) {
-    const isMeant = (item) => {
-      const { last, since } = lastTouch(events, user, item)
+    const isMeantIn = (tab, item) => {
+      const { last, since } = lastTouch(events, user, item, tab)
       if (last?.removed.includes(item)) return true
       return last && since.some((event) => handsBack(event, item) || mayRemoveUnseen(event, item))
     }
+    // An undo in one tab does not revert a deletion in another.
+    const isMeant = (item) => TABS.some((tab) => isMeantIn(tab, item))
     if (!commits.at(-1).parents.has(mark) && !chain.some(isMeant))
       yield `${mark} was saved, and is gone through a removal that ${user} did not make, or undid`
   }
@@ -148,10 +158,14 @@ const CHECKS = {
   misplaced,
   needlessEstimate,
   unusablePath,
+  savedAndDropped,
+  unconverted,
 }
 
 /** The run's faults, as `{ kind, message }`. */
 export const faultsOf = (run) => {
+  // The other checks cannot read such a state.
+  for (const message of misshapen(run)) return [{ kind: 'misshapen', message }]
   if (run.error) return [{ kind: 'error', message: run.error.stack }]
   const commits = run.commits.map((it) => ({ ...it, parents: new Map(placesOf(it.state)) }))
   const edits = run.events.filter(({ is }) => is === 'edit')

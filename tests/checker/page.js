@@ -1,4 +1,4 @@
-// A user in a browser, with `offline` and a real text field. The test provides `report`.
+// A user in a browser, with a real text field. The test provides `report`.
 import './clock.mjs'
 import { createShared } from '/shared.js'
 import { bindText } from '/text.js'
@@ -13,6 +13,9 @@ const createField = (board, path) => {
   return Object.assign(field, { paste, unbind: bindText(field, board, path) })
 }
 
-const { name, room, url } = Object.fromEntries(new URLSearchParams(location.search))
-const options = { room, offline: name, channel: { url, headers: { 'x-user': name } } }
-globalThis.user = createUser({ createShared, createField, options, report: globalThis.report })
+const { name, room, url, releases, offline } = JSON.parse(
+  decodeURIComponent(location.search.slice(1)),
+)
+const options = { room, offline, channel: { url, headers: { 'x-user': name } } }
+const { report } = globalThis
+globalThis.user = createUser({ createShared, createField, releases, options, report })

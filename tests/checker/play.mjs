@@ -1,12 +1,8 @@
 // Plays steps in a new room, and records what the oracle needs.
-import WebSocket from 'ws'
 import { startConnection } from '../browser/connection.mjs'
-import { createShared, entry } from '../node/documents.mjs'
-import { imported as conflux } from '../node/support.mjs'
-import { rules } from './board.mjs'
+import { createReader } from './room.mjs'
 import { USERS } from './steps.mjs'
 
-const { openHistory } = await entry('history')
 /** A step that takes this long hangs, in ms. */
 const LONGEST_STEP = 60_000
 let rooms = 0
@@ -19,78 +15,92 @@ const inTime = (promise) => {
   return Promise.race([promise, late]).finally(() => clearTimeout(timer))
 }
 
-/** What a newcomer sees, and each saved state of the room with the user who caused it. */
-const readRoom = async (site, room) => {
-  const channel = { url: `${site}/conflux`, headers: { 'x-user': 'newcomer' }, WebSocket }
-  const board = createShared({ ...rules, conflux, room, channel })
-  try {
-    await board.ready()
-    const history = await openHistory(board)
-    const commits = [{ state: rules.initial }]
-    for (const { index, performer } of await history.entries({ limit: 1000 })) {
-      await history.goTo(index)
-      commits.push({ user: performer?.name, state: history.get() })
-    }
-    await history.close()
-    return { commits, views: { newcomer: { shown: board.get(), saved: board.getState() } } }
-  } finally {
-    await board.close()
-  }
-}
-
 /**
- * `openUser({ name, room, url, report })` resolves with the functions of user.mjs, and in a browser
- * also with `reload` and `crash`. `source(viewOf)` yields the steps.
+ * `openDevice({ name, room, url })` resolves with a user's device, which has `close` and
+ * `open(releases, report)`. That resolves with a page: the functions of user.mjs, `mayClose`, and in
+ * a browser `crash`. `source(viewOf)` yields the steps.
  *
  * After each step, all users who can reach the server save and catch up, unless the step has `hurry`.
  * So the links decide what is concurrent, and a replay mostly does the same again.
  */
-export const play = async ({ server, openUser }, source) => {
+export const play = async ({ server, openDevice }, source) => {
   const room = `board-${++rooms}`
   const run = { steps: [], events: [] }
   const users = new Map()
   const cleanups = []
+  const reader = createReader(server, room, (event) => run.events.push(event))
+
+  /** Opens the latest version of the app. */
+  const open = async ({ name, device, tabs }, tab) => {
+    const releases = server.releases()
+    const report = (event) => void run.events.push({ user: name, tab, ...event })
+    tabs.set(tab, { ...(await device.open(releases, report)), releases })
+  }
 
   const join = async (name) => {
     const connection = await startConnection({ after: (it) => cleanups.push(it) }, server.site)
-    const report = (event) => void run.events.push({ user: name, ...event })
-    const page = await openUser({ name, room, url: `${connection.origin}/conflux`, report })
-    cleanups.push(page.close)
-    users.set(name, { name, page, connection, link: 'up' })
-    await page.ready()
+    const device = await openDevice({ name, room, url: `${connection.origin}/conflux` })
+    cleanups.push(device.close)
+    /** `tabs` has each tab that was ever open, with its page if it still is. */
+    const user = { name, device, connection, link: 'up', tabs: new Map() }
+    users.set(name, user)
+    await open(user, 1)
+    await user.tabs.get(1).ready()
   }
+
+  const isCurrent = (page) => page?.releases === server.releases()
 
   const settle = async () => {
     const isOnline = ({ name, link }) => link === 'up' && server.roleOf(room, name) !== 'none'
-    const pages = [...users.values()].filter(isOnline).map(({ page }) => page)
-    await Promise.all(pages.map((page) => page.save()))
-    await Promise.all(pages.map((page) => page.catchUp()))
+    const online = [...users.values()].filter(isOnline)
+    const pages = online.flatMap(({ tabs }) => [...tabs.values()].filter(Boolean))
+    await Promise.all(pages.map((page) => (isCurrent(page) ? page.save() : page.expire())))
+    await Promise.all(pages.filter(isCurrent).map((page) => page.catchUp()))
+  }
+
+  const leave = async (user, tab, how) => {
+    const page = user.tabs.get(tab)
+    if (page && !(await page.mayClose())) return
+    await page?.[how === 'crash' ? 'crash' : 'close']()
+    user.tabs.set(tab, undefined)
+    if (how !== 'close') await open(user, tab)
+  }
+
+  const release = async ({ changes, by }) => {
+    await reader.visit()
+    await server.release(changes, by)
   }
 
   const take = async (step) => {
-    const user = users.get(step.user)
+    const [user, tab] = [users.get(step.user), step.tab ?? 1]
     if (step.do === 'link') user.connection.set((user.link = step.to))
     else if (step.do === 'role') await server.setRole(room, step.user, step.to)
     else if (step.do === 'kill') await server.restart()
-    else if (step.do === 'reload' || step.do === 'crash') await user.page[step.do]()
-    else await user.page.take(step)
+    else if (step.do === 'release') await release(step)
+    else if (['reload', 'crash', 'close'].includes(step.do)) await leave(user, tab, step.do)
+    else await user.tabs.get(tab)?.take(step)
     if (!step.hurry) await settle()
   }
 
-  /** Everybody comes back, one after the other. */
+  /** Everybody comes back, one after the other, and opens the latest version in each tab. */
   const finish = async () => {
     for (const user of USERS) {
-      await take({ user, do: 'drop', hurry: true })
+      const { tabs } = users.get(user)
+      for (const tab of tabs.keys()) await take({ user, tab, do: 'drop', hurry: true })
       if (server.roleOf(room, user) === 'none') await take({ user, do: 'role', to: 'write' })
       await take({ user, do: 'link', to: 'up' })
+      for (const [tab, page] of tabs) if (!isCurrent(page)) await take({ user, tab, do: 'reload' })
     }
-    Object.assign(run, await readRoom(server.site, room))
-    for (const [name, { page }] of users) run.views[name] = await page.view()
+    run.views = { newcomer: await reader.visit() }
+    run.commits = await reader.commits()
+    for (const [name, { tabs }] of users)
+      for (const [tab, page] of tabs) run.views[`${name} in tab ${tab}`] = await page.view()
   }
 
   try {
+    await inTime(server.reset())
     await inTime(Promise.all(USERS.map(join)))
-    for await (const step of source((name) => users.get(name).page.view())) {
+    for await (const step of source(({ user, tab = 1 }) => users.get(user).tabs.get(tab)?.view())) {
       run.steps.push(step)
       await inTime(take(step))
     }

@@ -1,4 +1,4 @@
-// Starts and kills server-process.mjs, and changes roles there.
+// Starts and kills server-process.mjs, and changes roles and the app's version there.
 import assert from 'node:assert/strict'
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
@@ -9,39 +9,57 @@ import { folderWith, program } from '../relay/support.mjs'
 /** Runs the server until the test ends. `origins` are those of the pages. */
 export const startServer = async (t, origins = []) => {
   const folder = folderWith({ 'roles.json': '{}' })
-  const [data, rolesFile] = ['data', 'roles.json'].map((name) => path.join(folder, name))
+  const rolesFile = path.join(folder, 'roles.json')
   const roles = {}
+  let [releases, folders, port] = [[], 0, 0]
   let child, exited
 
-  const answer = async () => {
+  const ask = async (...command) => {
+    child.send(command)
     const message = await Promise.race([once(child, 'message'), exited.then(() => undefined)])
     assert.ok(message, 'the server has exited')
     return message[0]
   }
-  const start = (port) => {
+  const spawn = () => {
     const env = { ...process.env, CONFLUX_RELAY: program }
     const file = new URL('server-process.mjs', import.meta.url)
-    child = fork(file, [data, rolesFile, port, ...origins], { env, execArgv: [] })
+    child = fork(file, [rolesFile, ...origins], { env, execArgv: [] })
     exited = once(child, 'exit')
-    return answer()
   }
   const kill = () => {
     child.kill('SIGKILL')
     return exited
   }
+  const start = async (by) => {
+    if (by === 'kill') await kill().then(spawn)
+    port = await ask('start', { releases, data: path.join(folder, `data-${folders}`), port })
+  }
+  spawn()
   t.after(kill)
-  const port = await start(0)
+  await start()
 
   return {
     site: `http://127.0.0.1:${port}`,
-    restart: () => kill().then(() => start(port)),
+    releases: () => releases,
+    restart: () => start('kill'),
+    /** Replaces the server with the next version. The old one closes, unless `by` is `kill`. */
+    release(changes, by) {
+      releases = [...releases, changes]
+      return start(by)
+    },
+    /** Goes back to the first version, which needs an empty folder. */
+    async reset() {
+      if (releases.length === 0) return
+      releases = []
+      folders++
+      await start()
+    },
     roleOf: (room, user) => roles[`${room}/${user}`] ?? 'write',
     /** As the manual says: change what `authorize` returns, then revoke. */
     async setRole(room, user, role) {
       roles[`${room}/${user}`] = role
       writeFileSync(rolesFile, JSON.stringify(roles))
-      child.send({ sub: user, room })
-      assert.equal(await answer(), 200)
+      assert.equal(await ask('revoke', { sub: user, room }), 200)
     },
   }
 }

@@ -1,8 +1,14 @@
 // Chooses a seed's steps. Each is plain data, so that a list of them can be printed, shrunk and replayed.
 import { generator } from '../node/random-edits.mjs'
+import { CHANGES } from './app.mjs'
 import { FORBIDDEN, cardsOf, findCard } from './board.mjs'
 
 export const USERS = ['ann', 'bob', 'cat']
+/** In a browser, these users have `offline`. A crash would lose the pending work of the others. */
+export const OFFLINE_USERS = ['ann', 'bob']
+/** A step without a `tab` is in the first. The second is closed until its first `reload`. */
+export const TABS = [1, 2]
+const MOST_RELEASES = 3
 const OUTAGES = ['down', 'down', 'stalled', 'deaf']
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
 /** The percentage of seeds with each feature. Without some, the others collide more often. */
@@ -21,10 +27,14 @@ const FEATURES = {
   kill: 15,
   reload: 100,
   crash: 70,
+  close: 60,
+  tabs: 50,
+  release: 85,
 }
 
 /**
- * Returns a function that takes `viewOf(user)` and resolves with the next few steps.
+ * Returns a function that takes `viewOf({ user, tab })` and yields the next few steps. A closed page
+ * has no view.
  * @param {number} seed
  * @param {string[]} without Features to leave out.
  */
@@ -78,6 +88,10 @@ export const createSteps = (seed, without) => {
       id: `column${++ids}`,
       at: random(columns.length + 1),
     })
+    const addAndType = () => {
+      const step = { ...add(), by: 'method' }
+      return [step, ...type(step)]
+    }
     const removeColumn = () => ({ do: 'deleteColumn', column: column.id })
     /** A deletion is often a mistake. */
     const regretted = (make) => () =>
@@ -85,12 +99,32 @@ export const createSteps = (seed, without) => {
     return [
       [cards.length > 0 && !isHolding && 12, () => type(card)],
       [columns.length > 0 && (cards.length < 3 ? 12 : 3), add],
+      [columns.length > 0 && !isHolding && has('method') && 2, addAndType],
       [cards.length > 0 && has('move') && (isHolding ? 20 : 5), move],
       [cards.length > 0 && has('delete') && (cardId ? 12 : 4), regretted(remove)],
       [columns.length < 2 ? 8 : has('columns'), addColumn],
       [columns.length > 1 && has('columns') && has('delete') && 2, regretted(removeColumn)],
     ]
   }
+
+  const reversals = ({ status }) => {
+    const repeated = (command) => () => Array(1 + random(3)).fill({ do: command })
+    return [
+      [3, () => ({ do: 'pause' })],
+      [has('undo') && status.canUndo && 5, repeated('undo')],
+      [has('undo') && status.canUndo && 2, () => [...repeated('undo')(), ...repeated('redo')()]],
+      [has('undo') && status.canRedo && 4, repeated('redo')],
+    ]
+  }
+
+  let releases = 0
+  const mayRelease = () => has('release') && releases < MOST_RELEASES
+  const release = () => {
+    releases++
+    const changes = new Set(Array.from({ length: 1 + random(3) }, () => pick(CHANGES)))
+    return { do: 'release', changes: [...changes], ...(sometimes('kill', 2) && { by: 'kill' }) }
+  }
+  const canDo = (user, name) => has(name) && (name !== 'crash' || OFFLINE_USERS.includes(user))
 
   /** The last link and role that each user was given. */
   const [links, roles] = [{}, {}]
@@ -99,47 +133,74 @@ export const createSteps = (seed, without) => {
     const isDemoted = (roles[user] ?? 'write') !== 'write'
     const link = () => (links[user] = isAway ? 'up' : pick(OUTAGES))
     const role = () => (roles[user] = isDemoted ? 'write' : pick(['read', 'read', 'none']))
-    const repeated = (command) => () => Array(1 + random(3)).fill({ do: command })
     return [
-      [3, () => ({ do: 'pause' })],
-      [has('undo') && status.canUndo && 5, repeated('undo')],
-      [has('undo') && status.canUndo && 2, () => [...repeated('undo')(), ...repeated('redo')()]],
-      [has('undo') && status.canRedo && 4, repeated('redo')],
       [has('hold') && !isHolding && 2, () => ({ do: 'hold' })],
       [isHolding && 30, () => ({ do: random(5) ? 'drop' : 'cancel' })],
       [has('link') && 6, () => ({ do: 'link', to: link() })],
       [has('role') && (isDemoted ? 15 : 1), () => ({ do: 'role', to: role() })],
       [has('kill') && 1, () => ({ do: 'kill' })],
-      [has('reload') && (isAway ? 6 : 1), () => ({ do: 'reload' })],
-      [has('crash') && (isAway ? 3 : 1), () => ({ do: 'crash' })],
+      [mayRelease() && 1, release],
+      [status.outdated ? 80 : has('reload') && (isAway ? 6 : 1), () => ({ do: 'reload' })],
+      [has('close') && (isAway ? 2 : 1), () => ({ do: 'close' })],
+      [canDo(user, 'crash') && (isAway ? 3 : 1), () => ({ do: 'crash' })],
     ]
   }
 
-  const turn = (user, choices) => {
+  /** One of a user's pages, as a step names it. */
+  const pageOf = (user) => ({ user, ...(user !== 'bob' && sometimes('tabs', 3) && { tab: 2 }) })
+  const restart = (page, names) =>
+    names
+      .filter((name) => canDo(page.user, name) && random(2))
+      .slice(0, 1)
+      .map((name) => ({ ...page, do: name }))
+
+  /** One choice of a page, which is opened first if it is closed. */
+  async function* turn(page, viewOf, choicesOf) {
+    if (!(await viewOf(page))) yield { ...page, do: 'reload' }
     const hurry = sometimes('hurry', 3) && { hurry: true }
-    return [choose(choices)].flat().map((step) => ({ user, ...step, ...hurry }))
+    for (const step of [choose(choicesOf(await viewOf(page)))].flat())
+      yield { ...page, ...step, ...hurry }
   }
+
+  const rivalOf = (user) => pageOf(pick(USERS.filter((other) => other !== user)))
+  const setLink = (user, to) => ({ user, do: 'link', to: (links[user] = to) })
 
   /** Two users edit the same card while one of them is away. Chance alone would rarely do that. */
-  const collision = async (user, viewOf) => {
-    const rival = pick(USERS.filter((other) => other !== user))
-    const [view, rivalView] = [await viewOf(user), await viewOf(rival)]
-    const cardId = pick(cardsOf(view.shown))?.id
-    const restarts = ['reload', 'crash'].filter((name) => sometimes(name, 2))
-    links[user] = 'up'
-    return [
-      { user, do: 'link', to: pick(OUTAGES) },
-      ...turn(user, edits(view, cardId)),
-      ...turn(rival, edits(rivalView, cardId)),
-      ...restarts.slice(0, 1).map((name) => ({ user, do: name })),
-      { user, do: 'link', to: 'up' },
-    ]
+  async function* collision(page, viewOf) {
+    let cardId
+    const editsOfCard = (view) => edits(view, (cardId ??= pick(cardsOf(view.shown))?.id))
+    yield setLink(page.user, pick(OUTAGES))
+    yield* turn(page, viewOf, editsOfCard)
+    yield* turn(rivalOf(page.user), viewOf, editsOfCard)
+    yield* restart(page, ['reload', 'crash'])
+    yield setLink(page.user, 'up')
   }
 
-  return async (viewOf) => {
-    const user = pick(USERS)
-    if (sometimes('link', 5)) return collision(user, viewOf)
-    const view = await viewOf(user)
-    return turn(user, [...edits(view), ...others(user, view)])
+  /** A user works while away, across one or two releases, and may load a new version meanwhile. */
+  async function* trip(user, viewOf) {
+    const choices = (view) => [...edits(view), ...reversals(view)]
+    async function* work(turns) {
+      for (let i = 0; i < turns; i++)
+        yield* turn(random(5) ? pageOf(user) : rivalOf(user), viewOf, choices)
+    }
+    if ((await viewOf({ user }))?.status.outdated) yield { user, do: 'reload' }
+    // If all are away, the room is migrated only when this user comes back.
+    const away = [user, ...(random(3) ? USERS.filter((other) => other !== user) : [])]
+    for (const name of away) yield setLink(name, name === user ? pick(OUTAGES) : 'down')
+    for (let left = random(3) ? 1 : 2; left > 0 && mayRelease(); left--) {
+      yield* work(1 + random(4))
+      yield release()
+      yield* restart(pageOf(user), ['reload', 'close', 'crash'])
+    }
+    yield* work(random(3))
+    for (const name of away) yield setLink(name, 'up')
+  }
+
+  return (viewOf) => {
+    const page = pageOf(pick(USERS))
+    if (mayRelease() && sometimes('link', 9)) return trip(page.user, viewOf)
+    if (sometimes('link', 5)) return collision(page, viewOf)
+    const choices = (view) => [...edits(view), ...reversals(view), ...others(page.user, view)]
+    return turn(page, viewOf, choices)
   }
 }

@@ -1,6 +1,7 @@
 // One user's page, in Node.js or in a browser. It takes steps, and reports what the user did and was
 // told. It uses only the public API.
-import { edited, marksIn, placesOf, rules } from './board.mjs'
+import { appAfter, marksIn } from './app.mjs'
+import { edited, placesOf } from './board.mjs'
 import { skipSecond } from './clock.mjs'
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
@@ -17,18 +18,35 @@ const difference = (before, after) => {
  * `createField(board, path)` returns a bound field with `setSelectionRange`, `paste` and `unbind`.
  * `report` gets the events that oracle.mjs describes.
  */
-export const createUser = ({ createShared, createField, options, report }) => {
-  const onRejected = ({ code }, { dropped = [], unconfirmed = [], estimated = [], args }) => {
+export const createUser = ({ createShared, createField, releases, options, report }) => {
+  const app = appAfter(releases)
+  const { version } = app.rules
+  const onRejected = (
+    { code, applied },
+    { dropped = [], unconfirmed = [], estimated = [], args },
+  ) => {
     const parts = [...dropped, ...unconfirmed]
     report({
       is: 'rejected',
       code,
       parts,
+      // A text also has characters that were saved earlier.
+      unsaved: marksIn([
+        dropped.map(({ value }) => value).filter(Array.isArray),
+        applied === 'no' && args,
+      ]),
       marks: marksIn([parts.map(({ value }) => value), args]),
       estimated: marksIn(estimated.map(({ value }) => value)),
     })
   }
-  const board = createShared({ ...rules, ...options, onRejected })
+  const board = createShared({ ...app.rules, ...options, onRejected })
+  const shown = () => app.read(board.get())
+  board.subscribe(() => {
+    const state = [board.getState(), board.get()].find((it) => !app.hasShape(it))
+    if (state) report({ is: 'misshapen', version, state })
+  })
+  const reportEdit = (event) =>
+    report({ ...event, version, isStored: Boolean(options.offline) && !board.status().outdated })
   /** The running drag. Its `edits` count only once it is dropped. */
   let hold
   let focus
@@ -36,29 +54,30 @@ export const createUser = ({ createShared, createField, options, report }) => {
   const typeInField = ({ card, at, erase = 0, text }) => {
     if (focus?.card !== card) {
       focus?.field.unbind()
-      focus = { card, field: createField(board, ['columns', '*', 'cards', card, 'text']) }
+      focus = { card, field: createField(board, app.textPath(card)) }
     }
     focus.field.setSelectionRange(at, at + erase)
     focus.field.paste(text)
   }
 
   const edit = (step) => {
-    const before = board.get()
+    const before = shown()
     const after = edited(before, step)
-    if (!after || (step.by === 'field' && board.status().access === 'read')) return
+    const { hasState, access } = board.status()
+    if (!after || !hasState || (step.by === 'field' && access === 'read')) return
     const event = { is: 'edit', step, ...difference(before, after) }
     if (hold && step.by !== 'method') hold.edits.push(event)
-    else report(event)
-    if (step.by === 'method') board.perform('edit', [step])
+    else reportEdit(event)
+    if (step.by === 'method') board.perform(app.method, [step])
     else if (step.by === 'field') typeInField(step)
-    else board.set(after)
+    else board.set(app.write(after))
   }
 
   const reverse = (step) => {
     if (hold || !board.status()[step.do === 'undo' ? 'canUndo' : 'canRedo']) return
-    const before = board.get()
+    const before = shown()
     board[step.do]()
-    report({ is: 'undo', step, ...difference(before, board.get()) })
+    report({ is: 'undo', step, ...difference(before, shown()) })
   }
 
   const commands = {
@@ -67,7 +86,7 @@ export const createUser = ({ createShared, createField, options, report }) => {
     pause: skipSecond,
     hold: () => (hold ??= { end: board.gesture({ hold: true }), edits: [] }),
     drop() {
-      for (const event of hold?.edits ?? []) report(event)
+      for (const event of hold?.edits ?? []) reportEdit(event)
       hold = void hold?.end()
     },
     cancel: () => (hold = void hold?.end.cancel()),
@@ -87,12 +106,19 @@ export const createUser = ({ createShared, createField, options, report }) => {
     return result
   }
 
+  const outdated = () =>
+    new Promise((resolve) => {
+      const look = () => board.status().outdated && resolve()
+      board.subscribe(look)
+      look()
+    })
+
   return {
     loaded: async () => void (await board.loaded()),
     ready: () => board.ready(),
     view: () => ({
-      shown: board.get(),
-      saved: board.getState(),
+      shown: shown(),
+      saved: app.read(board.getState()),
       status: board.status(),
       isHolding: Boolean(hold),
     }),
@@ -102,6 +128,11 @@ export const createUser = ({ createShared, createField, options, report }) => {
       await sleep(0)
     },
     save: () => online(board.settled),
+    /** Resolves when the page knows of a newer version, and has told the user what is not saved. */
+    async expire() {
+      await online(outdated)
+      await board.settled()
+    },
     async catchUp() {
       await online(() => board.node.read())
       await sleep(0)

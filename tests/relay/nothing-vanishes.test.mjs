@@ -9,12 +9,19 @@ import { createShared } from '../node/documents.mjs'
 import { imported as conflux } from '../node/support.mjs'
 import { fieldAt } from '../node/text-field.mjs'
 
-const openUser = ({ name, room, url, report }) => {
-  const options = { conflux, room, channel: { url, headers: { 'x-user': name }, WebSocket } }
-  return createUser({ createShared, createField: fieldAt, options, report })
+const openDevice = ({ name, room, url }) => {
+  const pages = []
+  const open = (releases, report) => {
+    const options = { conflux, room, channel: { url, headers: { 'x-user': name }, WebSocket } }
+    const page = createUser({ createShared, createField: fieldAt, releases, options, report })
+    pages.push(page)
+    // Node.js stores nothing, so a user stays until the page has no unsaved work.
+    return page.loaded().then(() => ({ ...page, mayClose: () => page.view().status.pending === 0 }))
+  }
+  return { open, close: () => Promise.all(pages.map((page) => page.close())) }
 }
 
 it('what users write is saved or handed back, and only a deliberate removal takes it away', async (t) => {
-  const world = { server: await startServer(t), openUser }
-  await checkSeeds(t, world, { turns: 35, without: ['reload', 'crash'] })
+  const world = { server: await startServer(t), openDevice }
+  await checkSeeds(t, world, { turns: 28, without: ['reload', 'crash', 'tabs'] })
 })

@@ -1,0 +1,44 @@
+// Judges what releases do to a run: work for an older version is converted, or handed back.
+import { placesOf } from './board.mjs'
+
+const HANDED_BACK = ['MIGRATION_FAILED', 'OUTDATED']
+
+export function* misshapen({ events }) {
+  for (const { is, user, version, state } of events)
+    if (is === 'misshapen') yield `${user} had ${JSON.stringify(state)} in version ${version}`
+}
+
+/** A user who is told that saved work is not saved will write it again. */
+export function* savedAndDropped({ commits, events }) {
+  for (const { user, code, unsaved } of events.filter((it) => HANDED_BACK.includes(it.code))) {
+    for (const mark of unsaved) {
+      // An undo or a move hands back items that were saved before.
+      const [first, ...more] = events.filter(
+        ({ added, step }) => added?.includes(mark) || (step?.do === 'move' && step.card === mark),
+      )
+      const isNew = more.length === 0 && first?.user === user && first.step.id === mark
+      const isOfMethod = more.length === 0 && first?.user === user && first.step.by === 'method'
+      if ((isNew || isOfMethod) && commits.some(({ parents }) => parents.has(mark)))
+        yield `${user} got ${code} for ${mark}, which was saved`
+    }
+  }
+}
+
+/** A user with `offline` has got an edit back because it could not be converted. */
+export function* unconverted({ events }) {
+  for (const { user, code, parts } of events)
+    if (code === 'MIGRATION_FAILED' && events.some((it) => it.user === user && it.isStored))
+      yield `${user} got back ${JSON.stringify(parts)}`
+}
+
+/** For each edit that wrote something and met a release: `converted`, or the code that it got. */
+export function* fatesOf({ commits, events }) {
+  for (const { is, user, step, added: [mark] = [], version, isStored } of events) {
+    if (is !== 'edit' || step.by === 'method' || !mark) continue
+    const commit = commits.find(({ state }) => placesOf(state).some(([it]) => it === mark))
+    const report = events.findLast((it) => it.user === user && it.marks?.includes(mark))
+    const how = isStored ? 'with offline' : 'without offline'
+    if (commit?.version > version) yield `converted ${how}`
+    else if (!commit && HANDED_BACK.includes(report?.code)) yield `${report.code} ${how}`
+  }
+}
