@@ -1,10 +1,12 @@
 // The checker in tests/checker, with users in a browser. They have several tabs, which reload and crash.
 /* global user */
+import assert from 'node:assert/strict'
 import { after, it } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { checkSeeds } from '../checker/check.mjs'
+import { format } from '../checker/board.mjs'
+import { check, checkSeeds } from '../checker/check.mjs'
 import { startServer } from '../checker/server.mjs'
-import { OFFLINE_USERS } from '../checker/steps.mjs'
+import { OFFLINE_USERS, USERS } from '../checker/steps.mjs'
 import { packageDir } from '../node/support.mjs'
 import { bundlePage } from './bundle-page.mjs'
 import { serve } from './static.mjs'
@@ -54,7 +56,7 @@ const openDevice = async (origin, device) => {
   return { open, close: () => context.close() }
 }
 
-it('what users write is saved or handed back, also through reloads, crashes and releases', async (t) => {
+const startWorld = async (t) => {
   const file = fileURLToPath(new URL('../checker/page.js', import.meta.url))
   // The package's `sideEffects: false` does not apply to clock.mjs.
   const options = { external: ['/shared.js', '/text.js'], ignoreAnnotations: true }
@@ -64,5 +66,25 @@ it('what users write is saved or handed back, also through reloads, crashes and 
     '/checker.js': await bundlePage(file, options),
   })
   const server = await startServer(t, [origin])
-  await checkSeeds(t, { server, openDevice: (device) => openDevice(origin, device) }, { turns: 24 })
+  return { server, openDevice: (device) => openDevice(origin, device) }
+}
+
+it('what users write is saved or handed back, also through reloads, crashes and releases', async (t) => {
+  await checkSeeds(t, await startWorld(t), { turns: 24 })
+})
+
+it('an old page with `offline` that reconnects first leaves its edits for the next page to convert', async (t) => {
+  const steps = [
+    { user: 'ann', do: 'type', card: 'first', at: 0, text: 'a' },
+    // The page has sent these edits once, so it sends them again without waiting for IndexedDB.
+    { user: 'ann', do: 'link', to: 'stalled' },
+    { user: 'ann', do: 'type', card: 'first', at: 1, text: 'b' },
+    { user: 'ann', do: 'add', id: 'new', text: 'c', column: 'todo', at: 1 },
+    ...USERS.map((user) => ({ user, do: 'link', to: 'down' })),
+    { do: 'release', changes: ['renameText'] },
+    { user: 'ann', do: 'link', to: 'up' },
+    { user: 'ann', do: 'reload' },
+  ]
+  const { commits } = await check(await startWorld(t), () => steps, 'fixed steps')
+  assert.equal(format(commits.at(-1).state), 'todo[first:ab123,new:c] done[second:456]')
 })
