@@ -70,7 +70,7 @@ const startWorld = async (t) => {
 }
 
 it('what users write is saved or handed back, also through reloads, crashes and releases', async (t) => {
-  await checkSeeds(t, await startWorld(t), { turns: 24 })
+  await checkSeeds(t, await startWorld(t), { turns: 20 })
 })
 
 it('an old page with `offline` that reconnects first leaves its edits for the next page to convert', async (t) => {

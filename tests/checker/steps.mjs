@@ -188,17 +188,18 @@ export const createSteps = (seed, without) => {
     const away = [user, ...(random(3) ? USERS.filter((other) => other !== user) : [])]
     for (const name of away) yield setLink(name, name === user ? pick(OUTAGES) : 'down')
     for (let left = random(3) ? 1 : 2; left > 0 && mayRelease(); left--) {
-      yield* work(1 + random(4))
+      yield* work(2 + random(7))
       yield release()
       yield* restart(pageOf(user), ['reload', 'close', 'crash'])
     }
-    yield* work(random(3))
+    yield* work(random(4))
     for (const name of away) yield setLink(name, 'up')
   }
 
   return (viewOf) => {
     const page = pageOf(pick(USERS))
-    if (mayRelease() && sometimes('link', 9)) return trip(page.user, viewOf)
+    if (mayRelease() && sometimes('link', 9))
+      return trip(pick([...USERS, ...OFFLINE_USERS]), viewOf)
     if (sometimes('link', 5)) return collision(page, viewOf)
     const choices = (view) => [...edits(view), ...reversals(view), ...others(page.user, view)]
     return turn(page, viewOf, choices)

@@ -23,5 +23,5 @@ const openDevice = ({ name, room, url }) => {
 
 it('what users write is saved or handed back, and only a deliberate removal takes it away', async (t) => {
   const world = { server: await startServer(t), openDevice }
-  await checkSeeds(t, world, { turns: 28, without: ['reload', 'crash', 'tabs'] })
+  await checkSeeds(t, world, { turns: 25, without: ['reload', 'crash', 'tabs'] })
 })
