@@ -12,7 +12,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { format, placesOf } from './board.mjs'
 import { misplaced } from './order.mjs'
-import { misshapen, savedAndDropped, unconverted } from './releases.mjs'
+import { misshapen, savedAndDropped, storedAndDropped, unconverted } from './releases.mjs'
 import { TABS } from './steps.mjs'
 
 /** Each disappearance of a mark. `chain` is the mark, and the items around it that went with it. */
@@ -159,6 +159,7 @@ const CHECKS = {
   needlessEstimate,
   unusablePath,
   savedAndDropped,
+  storedAndDropped,
   unconverted,
 }
 

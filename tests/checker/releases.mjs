@@ -24,6 +24,15 @@ export function* savedAndDropped({ commits, events }) {
   }
 }
 
+/** With `offline`, the next page sends what was pending. Only later work can get `OUTDATED`. */
+export function* storedAndDropped({ events }) {
+  for (const { user, tab, code, parts } of events) {
+    const work = events.filter((it) => it.user === user && it.tab === tab && it.step)
+    if (code === 'OUTDATED' && work.every(({ isStored }) => isStored))
+      yield `${user} got OUTDATED for stored work, with ${JSON.stringify(parts)}`
+  }
+}
+
 /** A user with `offline` has got an edit back because it could not be converted. */
 export function* unconverted({ events }) {
   for (const { user, code, parts } of events)

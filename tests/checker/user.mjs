@@ -45,7 +45,7 @@ export const createUser = ({ createShared, createField, releases, options, repor
     const state = [board.getState(), board.get()].find((it) => !app.hasShape(it))
     if (state) report({ is: 'misshapen', version, state })
   })
-  const reportEdit = (event) =>
+  const reportWork = (event) =>
     report({ ...event, version, isStored: Boolean(options.offline) && !board.status().outdated })
   /** The running drag. Its `edits` count only once it is dropped. */
   let hold
@@ -67,7 +67,7 @@ export const createUser = ({ createShared, createField, releases, options, repor
     if (!after || !hasState || (step.by === 'field' && access === 'read')) return
     const event = { is: 'edit', step, ...difference(before, after) }
     if (hold && step.by !== 'method') hold.edits.push(event)
-    else reportEdit(event)
+    else reportWork(event)
     if (step.by === 'method') board.perform(app.method, [step])
     else if (step.by === 'field') typeInField(step)
     else board.set(app.write(after))
@@ -77,7 +77,7 @@ export const createUser = ({ createShared, createField, releases, options, repor
     if (hold || !board.status()[step.do === 'undo' ? 'canUndo' : 'canRedo']) return
     const before = shown()
     board[step.do]()
-    report({ is: 'undo', step, ...difference(before, shown()) })
+    reportWork({ is: 'undo', step, ...difference(before, shown()) })
   }
 
   const commands = {
@@ -86,7 +86,7 @@ export const createUser = ({ createShared, createField, releases, options, repor
     pause: skipSecond,
     hold: () => (hold ??= { end: board.gesture({ hold: true }), edits: [] }),
     drop() {
-      for (const event of hold?.edits ?? []) reportEdit(event)
+      for (const event of hold?.edits ?? []) reportWork(event)
       hold = void hold?.end()
     },
     cancel: () => (hold = void hold?.end.cancel()),
