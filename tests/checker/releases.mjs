@@ -8,17 +8,22 @@ export function* misshapen({ events }) {
     if (is === 'misshapen') yield `${user} had ${JSON.stringify(state)} in version ${version}`
 }
 
+/** An undo, a redo or a move hands back an item that was saved before. */
+const mayBeAddedAgain = (events, user, item) =>
+  events
+    .filter((it) => it.user === user && it.step)
+    .some(
+      ({ step, removed }) =>
+        step.do === 'redo' || (step.do === 'move' && step.card === item) || removed.includes(item),
+    )
+
 /** A user who is told that saved work is not saved will write it again. */
 export function* savedAndDropped({ commits, events }) {
   for (const { user, code, unsaved } of events.filter((it) => HANDED_BACK.includes(it.code))) {
     for (const mark of unsaved) {
-      // An undo or a move hands back items that were saved before.
-      const [first, ...more] = events.filter(
-        ({ added, step }) => added?.includes(mark) || (step?.do === 'move' && step.card === mark),
-      )
-      const isNew = more.length === 0 && first?.user === user && first.step.id === mark
-      const isOfMethod = more.length === 0 && first?.user === user && first.step.by === 'method'
-      if ((isNew || isOfMethod) && commits.some(({ parents }) => parents.has(mark)))
+      const isItem = mark.length > 1
+      if (isItem && mayBeAddedAgain(events, user, mark)) continue
+      if (commits.some(({ parents }) => parents.has(mark)))
         yield `${user} got ${code} for ${mark}, which was saved`
     }
   }

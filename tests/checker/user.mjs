@@ -26,15 +26,12 @@ export const createUser = ({ createShared, createField, releases, options, repor
     { dropped = [], unconfirmed = [], estimated = [], args },
   ) => {
     const parts = [...dropped, ...unconfirmed]
+    const items = dropped.flatMap(({ value }) => (Array.isArray(value) ? value : []))
     report({
       is: 'rejected',
       code,
       parts,
-      // A text also has characters that were saved earlier.
-      unsaved: marksIn([
-        dropped.map(({ value }) => value).filter(Array.isArray),
-        applied === 'no' && args,
-      ]),
+      unsaved: [...items.map(({ id }) => id), ...marksIn(applied === 'no' && args)],
       marks: marksIn([parts.map(({ value }) => value), args]),
       estimated: marksIn(estimated.map(({ value }) => value)),
     })
