@@ -40,9 +40,9 @@ export function* storedAndDropped({ events }) {
 
 /** A user with `offline` has got an edit back because it could not be converted. */
 export function* unconverted({ events }) {
-  for (const { user, code, parts } of events)
+  for (const { user, code, message, parts } of events)
     if (code === 'MIGRATION_FAILED' && events.some((it) => it.user === user && it.isStored))
-      yield `${user} got back ${JSON.stringify(parts)}`
+      yield `${user} got back ${JSON.stringify(parts)}: ${message}`
 }
 
 /** For each edit that wrote something and met a release: `converted`, or the code that it got. */
@@ -53,6 +53,7 @@ export function* fatesOf({ commits, events }) {
     const report = events.findLast((it) => it.user === user && it.marks?.includes(mark))
     const how = isStored ? 'with offline' : 'without offline'
     if (commit?.version > version) yield `converted ${how}`
-    else if (!commit && HANDED_BACK.includes(report?.code)) yield `${report.code} ${how}`
+    else if (!commit && (report?.code === 'OUTDATED' || report?.version > version))
+      yield `${report.code} ${how}`
   }
 }

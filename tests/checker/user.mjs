@@ -22,7 +22,7 @@ export const createUser = ({ createShared, createField, releases, options, repor
   const app = appAfter(releases)
   const { version } = app.rules
   const onRejected = (
-    { code, applied },
+    { code, message, applied },
     { dropped = [], unconfirmed = [], estimated = [], args },
   ) => {
     const parts = [...dropped, ...unconfirmed]
@@ -30,6 +30,8 @@ export const createUser = ({ createShared, createField, releases, options, repor
     report({
       is: 'rejected',
       code,
+      message,
+      version,
       parts,
       unsaved: [...items.map(({ id }) => id), ...marksIn(applied === 'no' && args)],
       marks: marksIn([parts.map(({ value }) => value), args]),
