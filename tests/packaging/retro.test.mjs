@@ -5,7 +5,8 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
 import { leftOut } from '../browser/support.mjs'
-import { eventually } from '../relay/support.mjs'
+import { freePort } from '../node/support.mjs'
+import { eventually, start } from '../relay/support.mjs'
 import { addCard, column, createProject, hasCards, logIn, openDevice, vote } from './retro-app.mjs'
 import { shot } from './vite-app.mjs'
 
@@ -122,6 +123,46 @@ it('two users type, drag, vote, add an image, undo and restore a version', async
     await ann.click('text=Undo')
     await hasCards(ben, 'Went well', CARDS['Went well'])
   })
+})
+
+it('a page that is open during a release asks for a reload, and hands its texts back', async (t) => {
+  const project = createProject()
+  const [PORT, SESSION_SECRET, SEAL_KEY] = [await freePort(), 'a'.repeat(64), 'b'.repeat(64)]
+  const env = { ...project.env, PORT, SESSION_SECRET, SEAL_KEY, USERS: '{"Ann":"demo"}' }
+  const address = `http://127.0.0.1:${PORT}/`
+  const deploy = async () => {
+    await project.run('vite build && vite build --ssr src/start.ts --outDir dist-server')
+    const options = { cwd: project.cwd, env, killSignal: 'SIGTERM' }
+    const server = start(t, process.execPath, ['dist-server/start.js'], options)
+    await eventually(() => fetch(address).catch(() => false))
+    return server
+  }
+  const first = await deploy()
+  const [ann, other] = await Promise.all(
+    [1, 2].map(async () => logIn(await openDevice(t, address), 'Ann')),
+  )
+  await addCard(ann, 'Actions', 'Before')
+  await hasCards(other, 'Actions', ['Before'])
+
+  await first.stop()
+  const card = ann.locator('main textarea').first()
+  await card.press('End')
+  await ann.keyboard.type(' and during')
+  await addCard(ann, 'Actions', 'Added')
+  const board = readFileSync(path.join(project.cwd, 'src/board.ts'), 'utf8')
+  project.write({
+    'src/board.ts': board.replace("room: 'retro',", '$& version: 2, migrate: (stored) => stored,'),
+  })
+  await deploy()
+
+  await ann.waitForSelector('text=There is a new version')
+  const unsaved = async () => (await ann.getByLabel('Not saved').inputValue()).trim().split('\n')
+  await eventually(async () => (await unsaved()).length >= 2)
+  assert.deepEqual((await unsaved()).sort(), ['Added', 'Before and during'])
+  assert.equal(await card.isEditable(), false)
+  await inBothThemes(ann, 'outdated')
+  await ann.reload()
+  await hasCards(ann, 'Actions', ['Before'])
 })
 
 it(

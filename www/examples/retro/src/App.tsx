@@ -25,6 +25,11 @@ export default function App() {
         <History />
         <Logout />
       </header>
+      {status.outdated && (
+        <p className="outdated" role="alert">
+          There is a new version. Please reload the page, and check your last changes.
+        </p>
+      )}
       <DragArea>
         {Object.entries(columns).map(([name, cards]) => (
           <Column

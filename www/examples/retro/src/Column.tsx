@@ -1,3 +1,4 @@
+import { useStatus } from 'conflux-wasm/react'
 import { textRef } from 'conflux-wasm/text'
 import { board } from './board'
 import { DragItem, DropList } from './Drag'
@@ -8,6 +9,7 @@ import { Vote } from './Vote'
 type Props = { name: string; cards: Card[]; setCards: (cards: Card[]) => void }
 
 export function Column({ name, cards, setCards }: Props) {
+  const { outdated } = useStatus(board)
   const add = (form: FormData) =>
     setCards([...cards, { id: crypto.randomUUID(), text: String(form.get('text')) }])
   const remove = (id: string) => setCards(cards.filter((card) => card.id !== id))
@@ -17,7 +19,11 @@ export function Column({ name, cards, setCards }: Props) {
       <DropList id={name}>
         {cards.map((card, index) => (
           <DragItem key={card.id} id={card.id} index={index}>
-            <textarea aria-label="Card" ref={textRef(board, ['columns', name, card.id, 'text'])} />
+            <textarea
+              aria-label="Card"
+              readOnly={outdated}
+              ref={textRef(board, ['columns', name, card.id, 'text'])}
+            />
             <Vote id={card.id} />
             <Picture card={card} />
             <button onClick={() => remove(card.id)}>Delete</button>

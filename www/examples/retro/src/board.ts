@@ -2,6 +2,7 @@ import { createShared } from 'conflux-wasm/shared'
 import { methods } from './methods'
 import { initial } from './state'
 import { toast } from './toast'
+import { offerCopy } from './unsaved'
 
 export const board = createShared({
   room: 'retro',
@@ -9,5 +10,8 @@ export const board = createShared({
   merge: { 'columns.*.*.text': { kind: 'text' } },
   methods,
   methodsOnly: ['timer', 'ballots', 'totals'],
-  onRejected: (error) => toast(error.message),
+  onRejected(error, change) {
+    if (error.code !== 'OUTDATED') toast(error.message)
+    offerCopy(change)
+  },
 })
