@@ -1,15 +1,17 @@
 // A page that is open during a release sends a card before it has seen the migration. The page runs
-// this build or an earlier release, and the judge runs this build.
+// this build or an earlier release, and the judge runs this build. The last test has it the other way round.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import http from 'node:http'
 import path from 'node:path'
 import { after, describe, it } from 'node:test'
+import { pathToFileURL } from 'node:url'
 import { packageDir } from '../node/support.mjs'
 import { appServer, siteOf } from '../relay/app-server.mjs'
 import { folderWith } from '../relay/support.mjs'
 import { release } from '../releases.mjs'
+import * as app from './migrated-app.mjs'
 import { closePage, launch, openContext, openPage } from './support.mjs'
 
 const browser = await launch()
@@ -149,3 +151,31 @@ for (const build of BUILDS) {
     }
   })
 }
+
+it(
+  'a server of 430e2c1 rejects an edit that the page cannot convert',
+  { skip: BUILDS[1].skip },
+  async (t) => {
+    const { createServer } = await import(
+      pathToFileURL(path.join(BUILDS[1].packageDir, 'server.js'))
+    )
+    const startServer = async (t, options) => {
+      const server = await createServer(options)
+      t.after(() => server.close())
+      return server
+    }
+    const { openOffline, open, release, connection, cards } = await app.setUp(
+      t,
+      browser,
+      startServer,
+    )
+    const old = await openOffline()
+    await app.work(old, app.MILK)
+    await closePage(old)
+    await release(2)
+    connection.set('up')
+    const dropped = [{ path: ['cards', 'a', 'text'], value: 'Buy milk' }]
+    assert.deepEqual(await app.finish(await open(2, app.FAILS)), [['REJECTED', dropped]])
+    assert.deepEqual(await cards(), [{ body: 'Buy' }])
+  },
+)

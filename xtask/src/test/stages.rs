@@ -92,7 +92,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/documents.",
     "browser/app-life.",
     "browser/document-work.",
-    "browser/document-releases.",
+    "browser/document-migrations.",
     "browser/text-saving.",
     "browser/document-sources.",
     "browser/sync.",

@@ -1,57 +1,13 @@
 // What an older version of the app has left unsent is converted, or handed back.
 /* global board */
 import assert from 'node:assert/strict'
-import path from 'node:path'
 import { after, describe, it } from 'node:test'
-import { pathToFileURL } from 'node:url'
-import WebSocket from 'ws'
-import { createShared } from '../node/documents.mjs'
-import { imported as conflux, packageDir } from '../node/support.mjs'
-import { appServer, siteOf } from '../relay/app-server.mjs'
-import { eventually as until, folderWith } from '../relay/support.mjs'
-import { release as earlier } from '../releases.mjs'
-import { hasCachedCopy } from './cached-copy.mjs'
-import { startConnection } from './connection.mjs'
-import { serve } from './static.mjs'
-import { closePage, eventually, launch, openContext, openPage } from './support.mjs'
+import { eventually as until } from '../relay/support.mjs'
+import { FAILS, MILK, appOf, finish, setUp, work } from './migrated-app.mjs'
+import { closePage, eventually, launch } from './support.mjs'
 
 const browser = await launch()
 after(() => browser.close())
-
-/** Each version has another name for a card's text. It runs in pages too. */
-const appOf = (version) => {
-  const field = ['text', 'body', 'title'][version - 1]
-  const rename = ({ id, text, body }) => ({ id, [field]: text ?? body })
-  return {
-    version,
-    initial: { cards: [] },
-    merge: { [`cards.*.${field}`]: { kind: 'text' } },
-    migrate: ({ cards = [] }) => ({ cards: cards.map(rename) }),
-    methods: {
-      add(text) {
-        const card = { id: this.performId, [field]: text }
-        return { cards: [...this.getProvisionalState().cards, card] }
-      },
-    },
-  }
-}
-
-const append = (board, index, text) =>
-  board.set('cards', (cards) => {
-    const [, field] = Object.keys(cards[index])
-    return cards.with(index, { ...cards[index], [field]: cards[index][field] + text })
-  })
-
-const PAGE = `<!doctype html><script type="module">
-  import { createShared } from '/shared.js'
-  globalThis.told = []
-  globalThis.append = (...args) => (${append})(board, ...args)
-  globalThis.start = (version, options) => {
-    const onRejected = ({ code }, { dropped }) => told.push([code, dropped])
-    globalThis.board = createShared({ ...(${appOf})(version), room: 'a', offline: true, onRejected, ...options })
-    return board.loaded().then(() => {})
-  }
-</script>`
 
 /** The number of states that the browser keeps for conversions. */
 const countKept = (page) =>
@@ -64,80 +20,9 @@ const countKept = (page) =>
     return keys.filter(([kind]) => kind === 'kept').length
   })
 
-const setUp = async (t, startServer = appServer) => {
-  const [origin, data] = [await serve(t, packageDir, { '/': PAGE }), folderWith()]
-  let server, rules
-  const deploy = async (version, changes, port = 0) => {
-    rules = { ...appOf(version), ...changes }
-    server = await startServer(t, {
-      methods: undefined,
-      reduce: undefined,
-      shared: rules,
-      data: path.join(data, 'data'),
-      allowOrigins: [origin],
-      authorize: () => ({ sub: 'ann', role: 'write' }),
-    })
-    return siteOf(await server.listen(port))
-  }
-  const site = await deploy(1)
-  const [connection, context] = [await startConnection(t, site), await openContext(t, browser)]
-  const asBob = async (edit) => {
-    const channel = { url: `${site}/conflux`, WebSocket }
-    const bob = createShared({ ...rules, conflux, room: 'a', channel })
-    await bob.ready()
-    edit(bob)
-    await bob.settled()
-    await bob.close()
-  }
-  await asBob((bob) => bob.set('cards', [{ id: 'a', text: 'Buy' }]))
-  const open = async (version, options = '', prepare) => {
-    const page = await openPage(context, origin)
-    await eventually(page, 'Boolean(globalThis.start)')
-    await prepare?.(page)
-    await page.evaluate(
-      `start(${version}, { channel: { url: '${connection.origin}/conflux' }, ${options} })`,
-    )
-    await eventually(page, 'board.status().hasState')
-    return page
-  }
-  return {
-    open,
-    asBob,
-    connection,
-    /** A page of version 1 that has lost its connection. */
-    async openOffline() {
-      const page = await open(1)
-      await page.evaluate('board.ready()')
-      await hasCachedCopy(page)
-      connection.set('down')
-      await eventually(page, '!board.status().connected')
-      return page
-    },
-    async release(version, changes) {
-      await server.close()
-      await deploy(version, changes, Number(new URL(site).port))
-      await server.read('a')
-    },
-    /** The cards without their ids. */
-    cards: async () => (await server.read('a')).state.cards.map(({ id: _, ...card }) => card),
-  }
-}
-
-/** Runs each step in a task of its own, and waits until the browser has stored the result. */
-const work = async (page, ...steps) => {
-  for (const step of steps) await page.evaluate(`void (${step})`)
-  await page.evaluate(async () => {
-    const { journals } = board.node[Symbol.for('conflux.context')]
-    await journals.stored()
-    await journals.set.recovery.keptStates.written
-  })
-}
-const finish = (page) => page.evaluate('board.ready().then(board.settled).then(() => told)')
-const MILK = "append(0, ' milk')"
-
 describe('unsent work is converted', () => {
   it('if edits, typing and undos build on a method, while another user types', async (t) => {
-    const { openOffline, open, release, asBob, connection, cards } = await setUp(t)
+    const { openOffline, open, release, asBob, connection, cards } = await setUp(t, browser)
     const old = await openOffline()
     await work(old, MILK, "board.perform('add', ['Call'])", "append(1, ' Bob')", "append(0, '!')")
     await work(old, "board.set('cards', (cards) => cards.slice(1))", 'board.undo()')
@@ -150,7 +35,7 @@ describe('unsent work is converted', () => {
   })
 
   it("after a newer tab has replaced the room's copy", async (t) => {
-    const { openOffline, open, release, connection, cards } = await setUp(t)
+    const { openOffline, open, release, connection, cards } = await setUp(t, browser)
     const first = await openOffline()
     await work(first, "board.set('cards', (cards) => [...cards, { id: 'b', text: 'Call' }])")
     const second = await open(1)
@@ -168,7 +53,7 @@ describe('unsent work is converted', () => {
   })
 
   it('if the page closes right after an edit that builds on a method', async (t) => {
-    const { open, release, connection, cards } = await setUp(t)
+    const { open, release, connection, cards } = await setUp(t, browser)
     const old = await open(1)
     await old.evaluate('board.ready()')
     connection.set('silent')
@@ -181,7 +66,7 @@ describe('unsent work is converted', () => {
   })
 
   it('after a reload has brought the old version once more', async (t) => {
-    const { openOffline, open, release, connection, cards } = await setUp(t)
+    const { openOffline, open, release, connection, cards } = await setUp(t, browser)
     let page = await openOffline()
     await work(page, "board.perform('add', ['Call'])", "append(1, ' Bob')")
     await closePage(page)
@@ -196,7 +81,7 @@ describe('unsent work is converted', () => {
   })
 
   it("with one id for another tab's item, if `migrate` generates that", async (t) => {
-    const { openOffline, open, release, connection } = await setUp(t)
+    const { openOffline, open, release, connection } = await setUp(t, browser)
     const first = await openOffline()
     await work(first, "board.set('notes', [{ text: 'Call' }])")
     const second = await open(1)
@@ -214,7 +99,7 @@ describe('unsent work is converted', () => {
   })
 
   it('across two releases, with edits of the version between them', async (t) => {
-    const { openOffline, open, release, connection, cards } = await setUp(t)
+    const { openOffline, open, release, connection, cards } = await setUp(t, browser)
     const first = await openOffline()
     await work(first, MILK, "board.perform('add', ['Call'])")
     await closePage(first)
@@ -234,7 +119,7 @@ describe('unsent work is converted', () => {
     ['hangs', () => {}],
   ])
     it(`by a later page, if the download of the code for that ${problem}`, async (t) => {
-      const { openOffline, open, release, connection, cards } = await setUp(t)
+      const { openOffline, open, release, connection, cards } = await setUp(t, browser)
       const old = await openOffline()
       await work(old, MILK)
       await closePage(old)
@@ -254,7 +139,7 @@ describe('unsent work is converted', () => {
     })
 
   it('by a page with `migrate`, after one without it has stored the work again', async (t) => {
-    const { openOffline, open, release, connection, cards } = await setUp(t)
+    const { openOffline, open, release, connection, cards } = await setUp(t, browser)
     const old = await openOffline()
     await work(old, MILK)
     await closePage(old)
@@ -270,10 +155,6 @@ describe('unsent work is converted', () => {
 
 describe('an edit that is not converted', () => {
   const HANDED_BACK = [['MIGRATION_FAILED', [{ path: ['cards', 'a', 'text'], value: 'Buy milk' }]]]
-  const FAILS = `migrate: (old) => {
-    if (old.cards[0].text !== 'Buy') throw new Error('too long')
-    return (${appOf})(2).migrate(old)
-  }`
   const WITHOUT = { migrate: undefined, merge: appOf(1).merge }
   const PAGE_WITHOUT = `migrate: undefined, merge: ${JSON.stringify(WITHOUT.merge)}`
   for (const [name, { server, page, told = HANDED_BACK, card = { body: 'Buy' } }] of Object.entries(
@@ -289,7 +170,7 @@ describe('an edit that is not converted', () => {
     },
   ))
     it(name, async (t) => {
-      const { openOffline, open, release, connection, cards } = await setUp(t)
+      const { openOffline, open, release, connection, cards } = await setUp(t, browser)
       const old = await openOffline()
       await work(old, MILK)
       await closePage(old)
@@ -298,26 +179,8 @@ describe('an edit that is not converted', () => {
       assert.deepEqual([await finish(await open(2, page)), await cards()], [told, [card]])
     })
 
-  const { skip, packageDir: earlierPackage } = earlier('430e2c1')
-  it('is handed back by a server of an earlier release of Conflux', { skip }, async (t) => {
-    const file = path.join(earlierPackage, 'server.js')
-    const { createServer } = await import(pathToFileURL(file))
-    const { openOffline, open, release, connection, cards } = await setUp(t, async (t, options) => {
-      const server = await createServer(options)
-      t.after(() => server.close())
-      return server
-    })
-    const old = await openOffline()
-    await work(old, MILK)
-    await closePage(old)
-    await release(2)
-    connection.set('up')
-    const told = await finish(await open(2, FAILS))
-    assert.deepEqual([told, await cards()], [[['REJECTED', HANDED_BACK[0][1]]], [{ body: 'Buy' }]])
-  })
-
   it('is handed back if its page was outdated already, unlike the work before it', async (t) => {
-    const { openOffline, open, release, connection, cards } = await setUp(t)
+    const { openOffline, open, release, connection, cards } = await setUp(t, browser)
     const old = await openOffline()
     await work(old, "board.perform('add', ['Call'])", "append(1, '!')", 'board.undo()')
     await release(2)
@@ -333,7 +196,7 @@ describe('an edit that is not converted', () => {
   })
 
   it('is not handed back if it was saved before the release', async (t) => {
-    const { open, release, connection, cards } = await setUp(t)
+    const { open, release, connection, cards } = await setUp(t, browser)
     const old = await open(1)
     await work(old, 'board.ready()', "append(0, ' fresh')")
     await finish(old)
@@ -350,7 +213,7 @@ describe('an edit that is not converted', () => {
 
 describe('the state for a conversion', () => {
   it('is deleted when the work is saved, and no code is loaded without a release', async (t) => {
-    const { openOffline, connection } = await setUp(t)
+    const { openOffline, connection } = await setUp(t, browser)
     const page = await openOffline()
     await work(page, MILK)
     assert.equal(await countKept(page), 1)
@@ -365,7 +228,7 @@ describe('the state for a conversion', () => {
   })
 
   it('is deleted once a later page has saved the work', async (t) => {
-    const { openOffline, open, connection } = await setUp(t)
+    const { openOffline, open, connection } = await setUp(t, browser)
     const old = await openOffline()
     await work(old, MILK)
     await closePage(old)
@@ -376,7 +239,7 @@ describe('the state for a conversion', () => {
   })
 
   it('is deleted by a logout', async (t) => {
-    const page = await (await setUp(t)).openOffline()
+    const page = await (await setUp(t, browser)).openOffline()
     await work(page, MILK)
     await page.evaluate(() => import('/background.js').then(({ logout }) => logout()))
     assert.equal(await countKept(page), 0)
