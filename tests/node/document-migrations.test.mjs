@@ -14,8 +14,10 @@ const contextOf = ({ node }) => node[Symbol.for('conflux.context')]
  * Version 1 stores `data`, and then makes `edits` without a connection. Version 2 migrates the room,
  * and sends what it has converted them to. `unseen` and `meanwhile` are another user's edits before
  * and after the migration. `unsaved` is one that the page has seen, but its stored state lacks.
+ * With `isSavedLate`, that state has `unseen`.
  */
-const release = async (t, { data, edits, unsaved, unseen, meanwhile, v1, v2, library }) => {
+const release = async (t, options) => {
+  const { data, edits, unsaved, unseen, isSavedLate, meanwhile, v1, v2, library } = options
   warnings(t)
   const room = randomUUID()
   const open = async (options) => {
@@ -40,6 +42,7 @@ const release = async (t, { data, edits, unsaved, unseen, meanwhile, v1, v2, lib
   await old.node.close()
   if (unseen) judge.set(unseen)
   await settle(judge)
+  if (isSavedLate) saved.json = JSON.stringify(judge.node.getState())
 
   const page = await open({ version: 2, ...v2 })
   if (meanwhile) page.set(meanwhile)
@@ -206,6 +209,34 @@ describe('an unsent edit gets the new shape', () => {
       v2: forEachCard((card) => ({ ...card, tags: [] })),
     })
     expectState(result, { cards: ['mine', 'two'].map((text) => ({ text, tags: [] })) })
+  })
+
+  it('after an undo has brought back more than its author saw', async (t) => {
+    const theirs = { id: 'c', text: 'theirs' }
+    const inList =
+      (edit) =>
+      ({ lists: [list] }) => ({ lists: [{ ...list, ...edit(list) }] })
+    const rename = ({ id, text }) => ({ id, body: text })
+    const result = await release(t, {
+      data: { lists: [{ id: 'todo', cards }] },
+      edits: [
+        () => ({ lists: [] }),
+        { run: (page) => void page.undo() },
+        inList(change(0, { text: 'mine' })),
+      ],
+      unseen: inList((list) => ({ cards: [theirs, ...list.cards] })),
+      isSavedLate: true,
+      v2: {
+        migrate: ({ lists }) => ({
+          lists: lists.map((it) => ({ ...it, cards: it.cards.map(rename) })),
+        }),
+      },
+    })
+    assert.deepEqual(result.errors, [])
+    assert.deepEqual(
+      result.after.lists[0].cards.map(({ body }) => body),
+      ['theirs', 'mine', 'two'],
+    )
   })
 
   it('in an attached store', async (t) => {

@@ -2,7 +2,7 @@
 // applied to a state of that version. The states before and after it are migrated, and their
 // difference becomes the new change.
 import { afterOthers } from '../../common/schedule.js'
-import { CHANGE, UNDO } from '../data/change.js'
+import { CHANGE } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 import { readParts, writeParts } from '../data/parts.js'
@@ -10,18 +10,16 @@ import { isEqual, toShared } from '../data/scope.js'
 import { META, getIn, isContainer, isPlain, pick, setIn } from '../data/values.js'
 import { Draft } from '../merge/draft.js'
 import { isGlobal, keySource } from '../merge/identity.js'
-import { adopt, applyEdits, editsTo, undoOf } from '../merge/merge-state.js'
+import { adopt, applyEdits, editsTo } from '../merge/merge-state.js'
 import { MergeWriter, neededDefaults } from '../merge/merge-writer.js'
 import { valuesAfter } from '../merge/migrated-edit.js'
 import { MigrationRuns } from '../merge/migration-runs.js'
-import { Editor, finderFor } from '../merge/operations.js'
 import { splitRuns } from '../merge/runs.js'
 import { textEditsIn } from '../merge/text-edits.js'
-import { historyOf } from '../merge/text-history.js'
-import { fitText } from '../merge/text-judge.js'
 import { applyChange } from '../patches/patch-change.js'
 import { PatchWriter } from '../patches/patch-writer.js'
 import { replacement } from '../patches/patch.js'
+import { inverseOf, tryChange } from './try-change.js'
 
 /** @import { MigrateChanges } from '../../storage/journals/migration.js' */
 /** @import { Freshness, Written } from '../data/change.js' */
@@ -30,6 +28,7 @@ import { replacement } from '../patches/patch.js'
 /** @import { Migration } from '../merge/migration-runs.js' */
 /** @import { Edit, PackedEdit } from '../merge/operations.js' */
 /** @import { Model } from '../node/node-options.js' */
+/** @import { Applied } from './try-change.js' */
 /**
  * @callback ChangeMigrator
  * @param {Model} model
@@ -37,37 +36,6 @@ import { replacement } from '../patches/patch.js'
  * @param {(state: Slices, change: Action) => Slices} reduce
  * @returns {MigrateChanges}
  */
-
-/**
- * An edit as it applies to a draft. Returns nothing if its place would be a guess, because its
- * author saw another state, or if the draft has the edit already.
- * @type {(edit: Edit, draft: Draft, isUndo: boolean) => Edit | undefined}
- */
-const placed = (edit, draft, isUndo) => {
-  if (edit.op === 'text') {
-    const cell = draft.find(edit.path)
-    const [fitted, isEstimate] = fitText(edit, cell, isUndo)
-    return isEstimate || historyOf(cell).edits.includes(edit.id) ? undefined : fitted
-  }
-  if (isUndo || (edit.op !== 'add' && edit.op !== 'move') || edit.before === undefined) return edit
-  const list = draft.find(edit.op === 'add' ? edit.path : edit.to)
-  return list?.isList && finderFor(list)(edit.before) ? edit : undefined
-}
-
-/**
- * Applies a change in either format. Returns nothing if one of its edits does not fit.
- * @type {(state: Slices, change: any) => Slices | undefined}
- */
-const tryChange = (state, change) => {
-  if (!change.edits) return applyChange(state, change, [])
-  const draft = new Draft(state)
-  const editor = new Editor(draft)
-  const fits = splitRuns(change.edits).every((given) => {
-    const edit = placed(given, draft, change.label === UNDO)
-    return edit && editor.apply(edit) === 'applied'
-  })
-  return fits ? draft.state : undefined
-}
 
 /**
  * Adds to a state the values that a change carries for unwritten paths: a document's defaults, or a
@@ -151,8 +119,8 @@ class Conversion {
   /** The migrated state with the converted changes so far. It has keys even without `merge`. */
   #state
   /**
-   * The edits that undo each converted change, by its `id`.
-   * @type {Map<string, PackedEdit[]>}
+   * By a change's `id`: the edits that undo it in the old state, and in the migrated one.
+   * @type {Map<string, PackedEdit[][]>}
    */
   #inverses = new Map()
 
@@ -202,45 +170,51 @@ class Conversion {
     if (change.isLoad) return this.#convertLoad(change)
     // An undo has no edits if its page could not predict them.
     if (change.edits?.length === 0) return change
-    const old = tryChange(this.#old, change)
-    if (!old || old === this.#old) throw new Error('it does not fit the state in this browser')
-    const after = this.#runsOn(old)
+    const undo = this.#tryInverses(change)
+    const old = undo?.old ?? tryChange(this.#old, change)
+    if (!old || old.state === this.#old)
+      throw new Error('it does not fit the state in this browser')
+    const after = this.#runsOn(old.state)
     if (Object.keys(after.first).length !== this.#parts.length)
       throw new Error('it changes which synced paths have a value')
-    const [converted, state] = this.#asInverse(change) ?? this.#rewrite(change, after)
-    if (change.id && converted.edits)
-      this.#inverses.set(change.id, undoOf(Object(converted), this.#state)?.edits ?? [])
-    const defaults = change.defaults && { defaults: this.#defaultsFor(converted) }
-    ;[this.#old, this.#runs, this.#state] = [old, after, state]
-    return { ...converted, ...defaults }
+    const converted = undo?.converted ?? this.#rewrite(change, after)
+    // The next conversion finds items by their position in both states.
+    if (!after.hasSameItems(readParts(this.#parts, converted.state)))
+      throw new Error('it has another result after `migrate`')
+    if (change.id && old.edits && converted.edits)
+      this.#inverses.set(change.id, [old, converted].map(inverseOf))
+    const defaults = change.defaults && { defaults: this.#defaultsFor(converted.change) }
+    ;[this.#old, this.#runs, this.#state] = [old.state, after, converted.state]
+    return { ...converted.change, ...defaults }
   }
 
   /**
    * An undo of converted changes becomes their inverse, as the judge will make it
    * (node/real-inverses.js). Its items then return with the keys that later edits use.
-   * @type {(change: Action) => [Action, Slices] | undefined}
+   * @type {(change: Action) => { old: Applied, converted: Applied } | undefined}
    */
-  #asInverse({ label, id, reverts }) {
-    /** @type {(PackedEdit[] | undefined)[]} */
+  #tryInverses({ label, id, reverts = [] }) {
     const known = [...new Set(reverts)].map((id) => this.#inverses.get(id))
     if (known.length === 0 || known.includes(undefined)) return undefined
-    const undo = { type: CHANGE, label, ...(id && { id }), reverts, edits: known.flat() }
-    const state = tryChange(this.#state, undo)
-    return state && [undo, state]
+    const [old, converted] = [this.#old, this.#state].map((state, i) => {
+      const edits = known.flatMap((inverses) => inverses?.[i] ?? [])
+      return tryChange(state, { type: CHANGE, label, ...(id && { id }), reverts, edits })
+    })
+    return old && converted && { old, converted }
   }
 
-  /** @type {(change: Action, after: MigrationRuns) => [Action, Slices]} */
+  /** @type {(change: Action, after: MigrationRuns) => Applied} */
   #rewrite(change, after) {
     const parts = this.#parts
     const original = splitRuns(change.edits ?? [])
     const unchanged = this.#tryUnchanged(change)
     /** @param {Slices} values */
-    const staysRight = (values) => unchanged && isEqual(readParts(parts, unchanged), values)
+    const staysRight = (values) => unchanged && isEqual(readParts(parts, unchanged.state), values)
     // The migration does not affect most edits, and those need no further runs of `migrate`.
-    if (unchanged && staysRight(after.first)) return [change, unchanged]
+    if (unchanged && staysRight(after.first)) return unchanged
     if (!this.#firstRuns.isRepeated) this.#firstRuns.repeat()
     const { values, ids } = valuesAfter(this.#state, parts, { before: this.#runs, after, original })
-    if (unchanged && staysRight(values)) return [change, unchanged]
+    if (unchanged && staysRight(values)) return unchanged
 
     const { randomIds, derivedIds } = this.#firstRuns
     if (ids.some((id) => randomIds.has(id)))
@@ -255,11 +229,12 @@ class Conversion {
       change,
       ['label', 'id', 'reverts'].filter((key) => key in change),
     )
-    return [{ type: CHANGE, ...kept, ...fields }, applyEdits(this.#state, applied)]
+    const [before, state] = [this.#state, applyEdits(this.#state, applied)]
+    return { change: { type: CHANGE, ...kept, ...fields }, edits: fields.edits, before, state }
   }
 
   /**
-   * The migrated state after the original change, if that still applies.
+   * Applies the original change to the migrated state, if it still fits.
    * @param {Action} change
    */
   #tryUnchanged(change) {

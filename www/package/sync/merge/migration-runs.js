@@ -93,6 +93,20 @@ export class MigrationRuns {
     if (this.#movesText && this.#keepsText) throw unpredictable()
   }
 
+  /**
+   * Whether each list in `value` has the items that it has in this state, in the same order.
+   * @type {(value: any, masked?: any) => boolean}
+   */
+  hasSameItems(value, masked = this.masked) {
+    if (Array.isArray(masked) && masked.length !== value.length) return false
+    return Object.entries(masked).every(([key, part]) => {
+      if (isContainer(part))
+        return isSameKind(part, value[key]) && this.hasSameItems(value[key], part)
+      const isKnownId = this.#migration.idNames.includes(key) && this.#oldNames.has(part)
+      return !isKnownId || part === value[key]
+    })
+  }
+
   get isRepeated() {
     return this.#quietRuns > 0
   }
