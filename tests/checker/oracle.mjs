@@ -3,7 +3,8 @@
 //
 // A run has `commits`, the room's saved states in order, and `events`, each of one `user` and `tab`:
 // - `edit`: a step, with the marks that it `added` and `removed`, and the page `before` and `after`.
-//   `isStored` says that the page had `offline`, and was not outdated.
+//   It has the page's `version` and `isInBrowser`. `isStored` says that the page had `offline`, and
+//   was not outdated.
 // - `undo`: the same for an undo or redo, as the page showed it.
 // - `rejected`: a call of `onRejected`, with the `marks` that it handed back or `estimated`. It has
 //   called the `unsaved` ones certainly not saved.
@@ -12,7 +13,13 @@
 import { isDeepStrictEqual } from 'node:util'
 import { format, placesOf } from './board.mjs'
 import { misplaced } from './order.mjs'
-import { misshapen, savedAndDropped, storedAndDropped, unconverted } from './releases.mjs'
+import {
+  misshapen,
+  savedAndDropped,
+  storedAndDropped,
+  unchecked,
+  unconverted,
+} from './releases.mjs'
 import { TABS } from './steps.mjs'
 
 /** Each disappearance of a mark. `chain` is the mark, and the items around it that went with it. */
@@ -158,6 +165,7 @@ const CHECKS = {
   misplaced,
   needlessEstimate,
   unusablePath,
+  unchecked,
   savedAndDropped,
   storedAndDropped,
   unconverted,

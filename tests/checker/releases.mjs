@@ -8,6 +8,16 @@ export function* misshapen({ events }) {
     if (is === 'misshapen') yield `${user} had ${JSON.stringify(state)} in version ${version}`
 }
 
+/** Only a later page converts work, and Node.js stores nothing for one. The shape may fit by chance. */
+export function* unchecked({ commits, events }) {
+  for (const { is, user, added, version, isInBrowser } of events) {
+    if (is !== 'edit' || isInBrowser) continue
+    const commit = commits.find(({ parents }) => added.some((mark) => parents.has(mark)))
+    if (commit?.version > version)
+      yield `${user} wrote ${added} in version ${version}, and version ${commit.version} saved it`
+  }
+}
+
 /** An undo, a redo or a move hands back an item that was saved before. */
 const mayBeAddedAgain = (events, user, item) =>
   events

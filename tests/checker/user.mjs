@@ -45,7 +45,12 @@ export const createUser = ({ createShared, createField, releases, options, repor
     if (state) report({ is: 'misshapen', version, state })
   })
   const reportWork = (event) =>
-    report({ ...event, version, isStored: Boolean(options.offline) && !board.status().outdated })
+    report({
+      ...event,
+      version,
+      isInBrowser: 'document' in globalThis,
+      isStored: Boolean(options.offline) && !board.status().outdated,
+    })
   /** The running drag. Its `edits` count only once it is dropped. */
   let hold
   let focus
