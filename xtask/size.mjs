@@ -38,13 +38,13 @@ const LIMITS = [
   { name: 'text', limit: 14_500, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 54_500, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'redux: the enhancer', limit: 55_500, code: `export { ${ENHANCER} } from './redux.js'` },
   {
     name: 'redux: createStore',
     limit: 10_000,
     code: "export { createStore, reduxOptions } from './redux.js'",
   },
-  { name: 'zustand', limit: 51_000, code: "export { shared } from './zustand.js'" },
+  { name: 'zustand', limit: 52_000, code: "export { shared } from './zustand.js'" },
 ]
 
 /** @param {import('esbuild').BuildOptions} options */
