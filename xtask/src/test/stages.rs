@@ -62,6 +62,7 @@ const SEEDS: [(&str, &str); 23] = [
     ("mutable-state.", "30"),
     ("gesture-undo.", "30"),
     ("text-random.", "10"),
+    ("migration-random.", "200"),
     ("node/yjs.", "50"),
     ("node/yjs-compaction.", "50"),
     ("relay/conformance.", "10"),
