@@ -47,7 +47,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 23] = [
+const SEEDS: [(&str, &str); 24] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
