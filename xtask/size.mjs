@@ -38,7 +38,7 @@ const LIMITS = [
   { name: 'text', limit: 14_500, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 55_500, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'redux: the enhancer', limit: 54_500, code: `export { ${ENHANCER} } from './redux.js'` },
   {
     name: 'redux: createStore',
     limit: 10_000,
