@@ -187,7 +187,7 @@ describe('recipes for pages', () => {
   it('the state gets its new shape, and tabs with an older release ask for a reload', async () => {
     const release = (code) => open({ 'index.html': '<script type="module" src="store.js"></script>', 'store.js': code })
     await add(await release(store), 'milk')
-    const code = await recipe('releases', 'With a reducer')
+    const code = await recipe('migrations', 'With a reducer')
     const next = await release(code)
     const state = (tab) => tab.evaluate(async () => {
       const { node } = await import('./store.js')
