@@ -57,6 +57,8 @@ export const addCard = async (page, name, text) => {
   const field = column(page, name).getByPlaceholder('Add a card')
   await field.fill(text)
   await field.press('Enter')
+  // React resets the form later, which would empty the next card's text.
+  await page.waitForFunction((input) => input.value === '', await field.elementHandle())
 }
 
 /** Waits until a column has exactly these cards. */
