@@ -95,7 +95,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'conflux-wasm/solid': ['avatars', 'cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/redux': ['actionRejected', 'confluxEnhancer', 'createStore', 'invertSync', 'reduxOptions', 'sharedChanged', 'sharedOptions'],
         'conflux-wasm/zustand': ['invertSync', 'shared'],
-        'conflux-wasm/shared': ['avatars', 'createShared', 'cursors'],
+        'conflux-wasm/shared': ['avatars', 'createShared', 'cursors', 'saveChanges'],
         'conflux-wasm/undo': ['createUndo'],
         'conflux-wasm/text': ['applyChange', 'bindText', 'createEdit', 'invertChange', 'plainText', 'textRef', 'transformEdit'],
         'conflux-wasm/collection': ['changes', 'empty', 'entries', 'get', 'remove', 'removeMany', 'set', 'setMany', 'size', 'update', 'values'],

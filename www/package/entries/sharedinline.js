@@ -11,6 +11,7 @@ import { loadEngine } from './load-engine.js'
 
 export { avatars } from '../addons/people/avatars.js'
 export { cursors } from '../addons/people/cursors.js'
+export { saveChanges } from '../sync/document/save-changes.js'
 
 /** @type {typeof api.createShared} */
 export const createShared = (options) =>

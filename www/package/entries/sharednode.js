@@ -7,6 +7,7 @@ import { connector } from './connector.js'
 
 export { avatars } from '../addons/people/avatars.js'
 export { cursors } from '../addons/people/cursors.js'
+export { saveChanges } from '../sync/document/save-changes.js'
 
 /**
  * In a test with a simulated DOM and without the option `conflux`, edits stay in memory.

@@ -9,3 +9,4 @@ export type SharedOptions<State, M extends Methods = Methods> = api.SharedOption
 export declare const avatars: typeof api.avatars
 export declare const createShared: typeof api.createShared
 export declare const cursors: typeof api.cursors
+export declare const saveChanges: typeof api.saveChanges

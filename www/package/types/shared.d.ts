@@ -305,6 +305,20 @@ export declare function createShared<Initial extends object = {}, M extends Meth
   options: SharedOptions<Initial, M>,
 ): Shared<StateOf<Initial>, M>
 
+/**
+ * Saves an edit form. It writes only what differs between `from` and `to`, so the changes that others
+ * have made meanwhile stay, and texts merge. Saving the same form again writes only what has changed
+ * since. If the item has been deleted, `onRejected` gets the changed values.
+ * @param path A key, or the keys and ids that lead to the value, such as `['expenses', id]`.
+ * @param values `from` is the value that the form opened with, and `to` the value to save. A property
+ * that `to` lacks stays as it is, and `undefined` deletes it.
+ */
+export declare function saveChanges<Value>(
+  document: Shared<any>,
+  path: string | readonly (string | number)[],
+  values: { from: Value; to: Partial<Value> },
+): void
+
 export interface AvatarsOptions {
   /** A document or a node. */
   of: Shared<any> | Node<any, any> | null | undefined

@@ -14,6 +14,7 @@ import { withDefaults } from '../data/defaults.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { isEmpty, map, pick } from '../data/values.js'
+import { movedItemsIn } from '../merge/global-items.js'
 import { MergeWriter } from '../merge/merge-writer.js'
 import { provisionalOf, repairRoot } from '../node/judge.js'
 import { decodeAction, nodeOptions } from '../node/node-options.js'
@@ -21,13 +22,13 @@ import { Outbox } from './outbox.js'
 import { Scheduler } from './scheduler.js'
 import { SharedSlices } from './shared-slices.js'
 import { SyncedPaths } from './synced-paths.js'
-import { TextAccess } from './text-access.js'
+import { TextAccess, idPathOf } from './text-access.js'
 import { UnsharedData } from './unshared.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { StoreNode } from '../../types/stores.js' */
 /** @import { Undo } from '../../types/undo.js' */
-/** @import { Dropped, Fits, Freshness } from '../data/change.js' */
+/** @import { Dispatch, Dropped, Fits, Freshness } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Model, StoreOptions } from '../node/node-options.js' */
 /** @import { Folding } from './gestures.js' */
@@ -462,14 +463,24 @@ export class Connection {
    * @param {Slices} after
    * @param {string} label
    * @param {Action} [action] The action, if it has changed a slice that is shared by actions.
+   * @param {Dispatch['forms']} [forms]
    */
-  edit(before, after, label, action) {
+  edit(before, after, label, action, forms) {
     if (action) this.#paths.afterChanges(() => this.#slices.edit(before, after, action))
     this.#paths.edit({
       before: this.#converter.toJson(before),
       after: this.#converter.toJson(after, before),
       label,
+      forms,
     })
+  }
+
+  /**
+   * Reports edits that the page has not sent, because they no longer fit its data.
+   * @type {(label: string, dropped: Dropped[]) => void}
+   */
+  report(label, dropped) {
+    this.#paths.report({ type: CHANGE, label }, dropped)
   }
 
   /**
@@ -493,8 +504,18 @@ export class Connection {
     this.diverge()
     if (!sending) return false
     await sending
-    this.#paths.report({ type: CHANGE, label }, dropped)
+    this.report(label, dropped)
     return true
+  }
+
+  /**
+   * The paths in a document of the items with this id that have come from another list.
+   * @param {string | number} id
+   */
+  pathsOfMoved(id) {
+    const { draft } = /** @type {MergeWriter} */ (this.#paths.writer)
+    const paths = movedItemsIn(draft.root('doc')).map((item) => idPathOf(item).slice(1))
+    return paths.filter((path) => `${path.at(-1)}` === `${id}`)
   }
 
   get #committed() {

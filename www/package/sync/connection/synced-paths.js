@@ -216,11 +216,15 @@ export class SyncedPaths {
   /** @param {Dispatch[]} dispatches */
   #writeTogether(dispatches) {
     const states = dispatches.map(({ after }) => after)
-    const all = { ...dispatches[0], after: states[states.length - 1], between: states.slice(0, -1) }
+    const forms = dispatches.flatMap(({ forms }) => forms ?? [])
+    const [after, between] = [states[states.length - 1], states.slice(0, -1)]
     // A character has up to three bytes.
     /** @type {Fits} */
     const fits = (edits) => JSON.stringify(edits).length <= this.#page.status().maxBytes / 3
-    return this.write(all, dispatches.length > 1 ? fits : undefined)
+    const all = { ...dispatches[0], after, between, forms }
+    const sending = this.write(all, dispatches.length > 1 ? fits : undefined)
+    for (const { onRollback } of forms) sending?.catch(onRollback)
+    return sending
   }
 
   /** @param {Dispatch[]} dispatches */

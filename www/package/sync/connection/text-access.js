@@ -23,7 +23,7 @@ import { baselineAt } from '../merge/text-writer.js'
  */
 
 /** @type {(cell: Cell) => Id[]} */
-const idPathOf = (cell) => {
+export const idPathOf = (cell) => {
   const { parent, key, value } = cell
   if (!parent) return `${key}`.split('.')
   if (kindOf(parent.scope) === 'map') return [...idPathOf(parent), decodeKey(`${key}`)]

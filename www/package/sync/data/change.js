@@ -35,9 +35,14 @@
  *   dropped parts again where that is possible, and returns the rest.
  */
 /**
- * @typedef {{ before: Slices, after: Slices, label: string, between?: Slices[], isImport?: boolean }} Dispatch
- *   The store's parts before and after a dispatch. If it stands for several dispatches, `between`
- *   has the intermediate states. With `isImport`, it adds data that a device has saved.
+ * @typedef {object} Dispatch
+ * @property {Slices} before The store's parts before the dispatch.
+ * @property {Slices} after
+ * @property {string} label
+ * @property {Slices[]} [between] The intermediate states, if it stands for several dispatches.
+ * @property {boolean} [isImport] It adds data that a device has saved.
+ * @property {{ onRollback(): void }[]} [forms] The forms that it saves. Such a change is never
+ *   typing, and all of its edits that find no item are reported.
  */
 /**
  * @typedef {{

@@ -16,7 +16,7 @@ const unwrap = (value) => {
  * Compares by content, because a store may copy its values.
  * @type {(a: any, b: any, depth?: number) => boolean}
  */
-const isSame = (a, b, depth = 0) => {
+export const isSame = (a, b, depth = 0) => {
   if (Object.is(a, b)) return true
   const [one, other] = [unwrap(a), unwrap(b)]
   if (!isSameKind(one, other) || depth > MAX_DEPTH) return false

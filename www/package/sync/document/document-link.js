@@ -17,6 +17,7 @@ import { OPTIONS, OWN_OPTIONS, optionWarnings } from '../node/document-warnings.
 import { invertSync } from '../node/node-options.js'
 import { DevelopmentChecks } from './development-checks.js'
 import { DocumentLoad } from './document-load.js'
+import { FormSaves } from './form-saves.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { SharedOptions, SharedStatus } from '../../types/shared.js' */
@@ -164,9 +165,11 @@ export class DocumentLink {
     this.node = /** @type {AnyNode} */ (this.#connection.node)
     this.host = hostOf(this.node)
     this.saved = new DocumentLoad(document, this.#connection, this.node)
+    this.forms = new FormSaves(document, this.#connection)
     /** @param {SharedStatus['error']} error */
     const stop = (error) => {
       this.#error ??= error
+      this.forms.drop(error)
       notify()
     }
     this.node.ready.catch(stop)
@@ -194,7 +197,7 @@ export class DocumentLink {
 
   /** @type {(before: Slices, after: Slices) => void} */
   edit(before, after) {
-    this.#connection.edit({ doc: before }, { doc: after }, 'set')
+    this.#connection.edit({ doc: before }, { doc: after }, 'set', undefined, this.forms.saving)
     // The edits may turn out to need no change.
     queueMicrotask(this.#updatePending)
     this.checks?.edit(before, after)
@@ -240,6 +243,7 @@ export class DocumentLink {
   }
 
   async settled() {
+    if (this.forms.waiting.length > 0) await this.node.ready.catch(() => {})
     do {
       await this.node.settled()
       await this.#connection.reporting
@@ -260,7 +264,7 @@ export class DocumentLink {
   }
 
   get #pending() {
-    return this.#unsaved + this.pendingInHandler
+    return this.#unsaved + this.pendingInHandler + this.forms.waiting.length
   }
 
   #updatePending = () => {
@@ -330,6 +334,7 @@ export class DocumentLink {
   }
 
   close() {
+    this.forms.close()
     // The node may stay for a while, to finish its pending changes.
     if (this.node.presence.all().some(({ isOwn }) => isOwn)) this.node.presence.set(null)
     return this.#connection.close().then(() => this.saved.close())

@@ -6,6 +6,7 @@ import { defaultsOf, withDefaults } from '../data/defaults.js'
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Call, DocumentLink } from './document-link.js' */
+/** @import { Form } from './form-saves.js' */
 /**
  * @typedef {{ base: Slices, values: Slices, calls: Call[] }} Group New values, the state that they
  *   replace, and the performs that follow them.
@@ -14,6 +15,8 @@ import { defaultsOf, withDefaults } from '../data/defaults.js'
 export class EarlyWork {
   /** @type {Group[]} */
   #groups = []
+  /** @type {Form[]} */
+  #forms = []
   #logouts = jobs().logouts
   /** The number of edits and performs. */
   count = 0
@@ -26,7 +29,8 @@ export class EarlyWork {
 
   /** The edited values, which are reported as dropped if they are never sent. */
   get values() {
-    return this.#groups.flatMap(({ values }) => defaultsOf(values))
+    const saves = this.#forms.map(({ dropped }) => dropped)
+    return [...this.#groups.flatMap(({ values }) => defaultsOf(values)), ...saves]
   }
 
   get hasLoggedOut() {
@@ -58,6 +62,12 @@ export class EarlyWork {
     this.count++
   }
 
+  /** @param {Form} form */
+  save(form) {
+    this.#forms.push(form)
+    this.count++
+  }
+
   /** @param {unknown} error */
   rejectPerforms(error) {
     const calls = this.#groups.flatMap(({ calls }) => calls.splice(0))
@@ -74,5 +84,6 @@ export class EarlyWork {
       for (const call of calls) link.perform(call)
     }
     if (this.#groups.some(({ calls }) => calls.length > 0)) link.refresh()
+    for (const form of this.#forms) link.forms.enqueue(form)
   }
 }

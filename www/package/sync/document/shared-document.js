@@ -23,6 +23,7 @@ import { EarlyWork } from './early-work.js'
 /** @import { Slices } from '../data/values.js' */
 /** @import { Attachment } from './attachment.js' */
 /** @import { Call, DocumentLink } from './document-link.js' */
+/** @import { Form } from './form-saves.js' */
 /** @typedef {(document: SharedDocument) => DocumentLink} Connect */
 /** @typedef {(options: SharedOptions<any>) => Promise<Connect | undefined>} LoadEngine */
 
@@ -372,6 +373,15 @@ export class SharedDocument {
     this.link?.refresh()
     this.notify()
     return performing
+  }
+
+  /** @param {Form} form */
+  save(form) {
+    this.collect()
+    if (this.link) this.link.forms.save(form)
+    else if (this.#phase === 'closed') this.reject(closed(), { dropped: [form.dropped] })
+    else (this.#early ??= new EarlyWork()).save(form)
+    this.notify()
   }
 
   /** @type {Presence} */

@@ -2,7 +2,7 @@
 // twice, for example after an undo. Then the item that an edit has added last is found, or else the
 // last one in the data.
 import { currentGeneration } from './cell.js'
-import { isGlobal } from './identity.js'
+import { isGlobal, isMoved } from './identity.js'
 import { MAX_SEARCHES } from './search.js'
 
 /** @import { Id } from '../data/scope.js' */
@@ -47,6 +47,13 @@ const collect = (cell, found, only) => {
   for (const child of cell.childrenWithIds) collect(child, found, only)
   return found
 }
+
+/**
+ * All items in a cell that have come from another list.
+ * @param {Cell} cell
+ */
+export const movedItemsIn = (cell) =>
+  [...collect(cell, new Map()).values()].filter(({ key }) => isMoved(key))
 
 export class GlobalItems {
   /** Maps a copy of each root, which later edits do not change, to the draft's own root. */

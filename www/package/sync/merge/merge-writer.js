@@ -47,7 +47,7 @@ export const pathsOf = (edits) =>
   edits.flatMap((edit) => (edit.op === 'move' ? [edit.path, edit.to] : [edit.path]))
 
 /** @type {(edit: SetEdit, cell: Cell) => boolean} */
-const isCounting = ({ value }, cell) =>
+export const isCounting = ({ value }, cell) =>
   typeof value === 'number' &&
   kindOf(cell.scope) === 'counter' &&
   (cell.isMissing || typeof cell.value === 'number')
@@ -219,7 +219,8 @@ export class MergeWriter {
   }
 
   /** @type {Writer['write']} */
-  write(parts, { before, after, between, isImport }, { unwritten, fits, isGesture, ...link }) {
+  write(parts, dispatch, { unwritten, fits, isGesture, ...link }) {
+    const { before, after, between, isImport, forms } = dispatch
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
     /** @type {(edits: Edit[], draft: Draft, describe: Describe) => Edit[]} */
@@ -230,6 +231,8 @@ export class MergeWriter {
     if (fits && !fits(joinRuns(edits))) return undefined
     for (const { name } of changed) this.#shown[name] = after[name]
     if (edits.length === 0) return { names: [], fields: {} }
+
+    if (forms?.length) return this.#apply(edits, { ...link, reportsAll: true })
 
     const [previous, settlePrevious] = [this.#newest, this.#settleNewest]
     const typing = typingIn(edits)
@@ -266,7 +269,7 @@ export class MergeWriter {
   /**
    * Applies edits to the draft, and returns them as they are sent.
    * @param {Edit[]} edits
-   * @param {Link} link
+   * @param {Link & { reportsAll?: boolean }} link
    * @param {Slices} [state] The draft's state, if the next change may be folded into this one.
    * @returns {Written}
    */
@@ -290,6 +293,7 @@ export class MergeWriter {
     this.#settleNewest = onSettled
     // Without `bases`, the judge reports every edit whose item it does not find.
     const needsBases =
+      !link.reportsAll &&
       packed.some(({ op }) => op !== 'delta') &&
       !dependsOnPrediction(edits, link, this.#model.defaults)
     const defaults = neededDefaults(this.#model.defaults ?? [], edits, link.committed)

@@ -8,11 +8,11 @@ import { followNode, internalsOf, isShared } from '../../common/source.js'
 import { carryOver } from '../../addons/text/align.js'
 import { runsFrom } from '../../addons/text/ranges.js'
 import { withHistory } from '../../addons/text/spans.js'
-import { findText, parsePath, withText } from './text-path.js'
+import { findText, parsePath, withValue } from '../data/app-path.js'
 
 /** @import { Id } from '../data/scope.js' */
 /** @import { Path } from '../merge/identity.js' */
-/** @import { Found, Step } from './text-path.js' */
+/** @import { Found, Step } from '../data/app-path.js' */
 /** @import { Snapshot, TextSource } from '../../addons/text/text-field.js' */
 
 /** The baseline of a text whose history the page does not have, as before the engine has loaded. */
@@ -184,7 +184,7 @@ export class StoreText {
   /** @type {(keys: Id[], text: string) => void} */
   #write([key, ...rest], text) {
     if (this.#set) return this.#set(text)
-    const changes = { [key]: withText(this.#state[key], rest, text) }
+    const changes = { [key]: withValue(this.#state[key], rest, text) }
     if (isShared(this.#store)) this.#store.set(changes)
     else this.#store.setState(changes)
   }

@@ -1,9 +1,9 @@
-// Finds and replaces a text in an app's state, by a path such as `['cards', id, 'text']`.
+// Finds and replaces a value in an app's state, by a path such as `['cards', id, 'text']`.
 import { badArgument } from '../../common/options.js'
-import { enter, idOf, isId } from '../data/scope.js'
-import { isPlain, own } from '../data/values.js'
+import { enter, idOf, isId } from './scope.js'
+import { isContainer, own } from './values.js'
 
-/** @import { Id, Scope } from '../data/scope.js' */
+/** @import { Id, Scope } from './scope.js' */
 /** @typedef {Id | null} Step A key or id. `null` is the wildcard. */
 /**
  * @typedef {{ value: unknown, keys: Id[], ids: Id[] }} Found In `keys`, the path names each list
@@ -25,19 +25,24 @@ const childOf = (value, key) => {
   return value instanceof Map ? value.get(key) : own(value, `${key}`)
 }
 
+/** @param {unknown} value */
+const hasItems = (value) => isContainer(value) || value instanceof Map
+
 /**
- * The last property of the path may be missing. `previous` is the result of the last search. Its
- * items are tried first, so that a field does not search its list after every change.
- * @type {(state: unknown, path: Step[], scope: Scope, previous?: Found) => Found | undefined}
+ * The last property of the path may be missing.
+ * @param {unknown} state
+ * @param {Step[]} path
+ * @param {Scope} rootScope
+ * @param {Found} [previous] The result of the last search. Its items are tried first, so that a
+ *   field does not search its list after every change.
+ * @param {(value: unknown) => boolean} [accepts]
  */
-export const findText = (state, path, rootScope, previous) => {
+export const findValue = (state, path, rootScope, previous, accepts = () => true) => {
   /** @type {(value: any, scope: Scope, depth: number) => Found | undefined} */
   const search = (value, scope, depth) => {
     const [isList, isMap] = [Array.isArray(value), value instanceof Map]
-    const hasItems = isList || isMap || isPlain(value)
-    // Typing must not replace a whole item.
-    if (depth === path.length) return hasItems ? undefined : { value, keys: [], ids: [] }
-    if (!hasItems) return undefined
+    if (depth === path.length) return accepts(value) ? { value, keys: [], ids: [] } : undefined
+    if (!hasItems(value)) return undefined
     const step = path[depth]
     /** @param {Id} key */
     const idAt = (key) => (isList ? idOf(childOf(value, key), scope) : undefined) ?? key
@@ -71,11 +76,18 @@ export const findText = (state, path, rootScope, previous) => {
   return search(state, rootScope, 0)
 }
 
-/** @type {(value: any, keys: Id[], text: string) => any} */
-export const withText = (value, keys, text) => {
-  if (keys.length === 0) return text
+/**
+ * Like `findValue`, but skips lists and objects, because typing must not replace a whole item.
+ * @type {(state: unknown, path: Step[], scope: Scope, previous?: Found) => Found | undefined}
+ */
+export const findText = (state, path, scope, previous) =>
+  findValue(state, path, scope, previous, (value) => !hasItems(value))
+
+/** @type {(value: any, keys: Id[], next: unknown) => any} */
+export const withValue = (value, keys, next) => {
+  if (keys.length === 0) return next
   const [key, ...rest] = keys
-  const child = withText(childOf(value, key), rest, text)
+  const child = withValue(childOf(value, key), rest, next)
   if (value instanceof Map) return new Map(value).set(key, child)
   return Array.isArray(value)
     ? Object.assign([...value], { [key]: child })

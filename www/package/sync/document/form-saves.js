@@ -1,0 +1,188 @@
+// Saves the forms of `saveChanges`. The rule: a save is the difference from what its author saw.
+// That is `from`, or else what the same form has saved last, so a repeated save changes nothing.
+//
+// A form is recognized by its path and its `from`. Once the document shows that value again, a new
+// form may open with it, so the old one is forgotten.
+import { fail } from '../../common/errors.js'
+import { findValue, withValue } from '../data/app-path.js'
+import { withAppPaths } from '../data/change.js'
+import { enter } from '../data/scope.js'
+import { isPlain, pick } from '../data/values.js'
+import { isSame } from './attached-key.js'
+import { checkIds, completed, mergeForm } from './form-values.js'
+
+/** @import { Connection } from '../connection/connection.js' */
+/** @import { Found } from '../data/app-path.js' */
+/** @import { Dispatch } from '../data/change.js' */
+/** @import { Id } from '../data/scope.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { SharedDocument } from './shared-document.js' */
+/**
+ * @typedef {object} Form One call of `saveChanges`.
+ * @property {Id[]} path
+ * @property {any} from
+ * @property {any} to
+ * @property {{ path: string[], value: unknown }} dropped What the app gets back if it is not sent.
+ * @property {(getChanges: (state: Slices) => Slices) => void} set Edits the state that the page
+ *   shows, which may be a first view.
+ */
+/**
+ * @typedef {{ path: Id[], from: any, to: any, found?: Found }} Saved `found` is what the document
+ *   had at the path when it was last checked.
+ */
+
+/** How many saves a page remembers. */
+const MAX_SAVED = 1000
+
+/**
+ * Whether a value of the document is what a form has. The form may lack some of its properties.
+ * @type {(value: any, ofForm: any) => boolean}
+ */
+const shows = (value, ofForm) =>
+  isSame(isPlain(value) && isPlain(ofForm) ? pick(value, Object.keys(ofForm)) : value, ofForm)
+
+export class FormSaves {
+  #document
+  #connection
+  #scope
+  /**
+   * Oldest first. A form's earlier saves stay, because its last one may be rolled back.
+   * @type {Saved[]}
+   */
+  #saved = []
+  /**
+   * The saves that need the stored state, while the page does not have it.
+   * @type {Form[]}
+   */
+  waiting = []
+  /**
+   * Set while a save edits the document.
+   * @type {Dispatch['forms']}
+   */
+  saving
+
+  /**
+   * @param {SharedDocument} document
+   * @param {Connection} connection
+   */
+  constructor(document, connection) {
+    this.#document = document
+    this.#connection = connection
+    this.#scope = connection.model.parts[0].scope
+  }
+
+  /**
+   * Saves a form with the document's next notification.
+   * @param {Form} form
+   */
+  enqueue(form) {
+    this.waiting.push(form)
+    this.#document.listeners.add(this.#update)
+  }
+
+  /** @param {Form} form */
+  save(form) {
+    this.#document.listeners.add(this.#update)
+    // The engine knows of a move only once it is sent.
+    if (!findValue(this.#document.state, form.path, this.#scope)) this.#connection.flush()
+    try {
+      form.set((state) => this.#changesOf(form, state))
+    } catch (/** @type {any} */ error) {
+      error.message = withAppPaths(error.message)
+      this.#document.reject(error, { dropped: [form.dropped] })
+    }
+    this.saving = undefined
+  }
+
+  #update = () => {
+    const { state } = this.#document
+    this.#saved = this.#saved.filter((saved) => {
+      const previous = saved.found
+      const found = (saved.found = findValue(state, saved.path, this.#scope, previous))
+      return !found || found.value === previous?.value || !shows(found.value, saved.from)
+    })
+    if (this.saving || this.waiting.length === 0) return
+    for (const form of this.waiting.splice(0)) this.save(form)
+    this.#document.notify()
+  }
+
+  /** @type {(form: Form, state: Slices) => Slices} */
+  #changesOf(form, state) {
+    const { path } = form
+    const last = this.#saved.findLast((it) => isSame([it.path, it.from], [path, form.from]))
+    const from = last ? last.to : form.from
+    const found = findValue(state, path, this.#scope) ?? this.#findMoved(state, form)
+    if (this.#needsStoredState(state, found, from)) {
+      this.waiting.push(form)
+      return {}
+    }
+    if (found) checkIds(state, found, this.#scope)
+
+    const to = completed(form.to, from)
+    if (isSame(from, to)) return {}
+    const scope = (found?.ids ?? path).reduce(enter, this.#scope)
+    // Without its parent, a value counts as deleted even if it is new.
+    const { value, dropped } = mergeForm({ from: found ? from : (from ?? null), to }, found, scope)
+    const prefix = ['doc', ...(found?.ids ?? path).map(String)]
+    this.#connection.report(
+      'set',
+      dropped.map((entry) => ({ ...entry, path: [...prefix, ...entry.path] })),
+    )
+    if (!found) return {}
+
+    /** @type {Saved} */
+    const saved = { path, from: form.from, to, found }
+    const onRollback = () => void (this.#saved = this.#saved.filter((other) => other !== saved))
+    this.#saved = [...this.#saved, saved].slice(-MAX_SAVED)
+    if (value === found.value) return {}
+    this.saving = [{ onRollback }]
+    const next = withValue(state, found.keys, value)
+    const keys = Object.keys({ ...state, ...next }).filter((key) => next[key] !== state[key])
+    return pick(next, keys)
+  }
+
+  /**
+   * Until a page has the stored state, it shows defaults. A form that has opened with other data,
+   * such as a restored draft, must not take that for a deletion.
+   * @type {(state: Slices, found: Found | undefined, from: unknown) => boolean}
+   */
+  #needsStoredState(state, found, from) {
+    if (this.#connection.freshness !== 'early') return false
+    if (!found) return true
+    const [key] = found.keys
+    return state[key] === this.#document.initial[key] && !shows(found.value, from)
+  }
+
+  /**
+   * Looks for a value whose item, or an item around it, has moved to another list.
+   * @type {(state: Slices, form: Form) => Found | undefined}
+   */
+  #findMoved(state, { path, from }) {
+    /** @param {any} value Another type of item may have the same id. */
+    const isAlike = (value) =>
+      isPlain(from) ? Object.keys(from).every((key) => key in Object(value)) : value !== undefined
+    for (let end = path.length; end > 1; end--) {
+      const candidates = this.#connection.pathsOfMoved(path[end - 1]).flatMap((item) => {
+        const found = findValue(state, [...item, ...path.slice(end)], this.#scope)
+        return found && isAlike(found.value) ? [found] : []
+      })
+      if (candidates.length === 1) return candidates[0]
+    }
+    return undefined
+  }
+
+  /**
+   * Hands the waiting saves back.
+   * @param {any} error
+   */
+  drop(error) {
+    const dropped = this.waiting.splice(0).map(({ dropped }) => dropped)
+    if (dropped.length > 0) this.#document.reject(error, { dropped })
+  }
+
+  close() {
+    this.#document.listeners.delete(this.#update)
+    this.#saved = []
+    this.drop(fail('CLOSED', 'the document is closed'))
+  }
+}

@@ -1,0 +1,85 @@
+// Merges a form's values into a document's. Both have the app's form, with dates and `local`
+// properties, and the three-way merge needs shared JSON.
+import { invalidArgument } from '../../common/options.js'
+import { reconcile } from '../connection/reconcile.js'
+import { Converter } from '../data/converter.js'
+import { enter, idOf, isLocal, kindOf, toShared } from '../data/scope.js'
+import { isContainer, isPlain, isSameKind, own } from '../data/values.js'
+import { mergeValues } from '../merge/three-way.js'
+import { isSame } from './attached-key.js'
+
+/** @import { Found } from '../data/app-path.js' */
+/** @import { Dropped } from '../data/change.js' */
+/** @import { Scope } from '../data/scope.js' */
+
+/**
+ * Adds the properties for which a form has no field, unless it has chosen another record.
+ * @type {(to: any, from: any) => any}
+ */
+export const completed = (to, from) =>
+  isPlain(to) && isPlain(from) && (to.id ?? from.id) === (from.id ?? to.id)
+    ? { ...from, ...to }
+    : to
+
+/**
+ * Throws if a path names an item by its index, because another item may have that index by now.
+ * @type {(state: any, found: Found, scope: Scope) => void}
+ */
+export const checkIds = (state, { keys, ids }, scope) => {
+  let value = state
+  for (const [i, key] of keys.entries()) {
+    const isByIndex = Array.isArray(value) && idOf(value[Number(key)], scope) === undefined
+    if (isByIndex && kindOf(scope) !== 'positional')
+      throw invalidArgument(
+        `saveChanges() cannot find an item of \`${ids.slice(0, i).join('.')}\` by its index: give the items ids, or save the whole list`,
+      )
+    value = value instanceof Map ? value.get(key) : value[key]
+    scope = enter(scope, ids[i])
+  }
+}
+
+/**
+ * Gives a merged value the `local` properties that the form has changed.
+ * @type {(merged: any, from: any, to: any, scope: Scope) => any}
+ */
+const withLocalChanges = (merged, from, to, scope) => {
+  if (scope.local.length === 0 || !isSameKind(merged, to) || isSame(from, to)) return merged
+  if (Array.isArray(merged)) {
+    const [old, next] = [from, to].map(
+      (list) => new Map(Array.from(list ?? [], (item, i) => [idOf(item, scope) ?? i, item])),
+    )
+    return merged.map((item, i) => {
+      const id = idOf(item, scope) ?? i
+      return withLocalChanges(item, old.get(id), next.get(id), enter(scope, id))
+    })
+  }
+  const changed = Object.keys({ ...from, ...to }).filter(
+    (key) => !isSame(own(from, key), own(to, key)) && (key in merged || isLocal(scope, key)),
+  )
+  const entries = changed.map((key) => [
+    key,
+    isLocal(scope, key)
+      ? own(to, key)
+      : withLocalChanges(merged[key], own(from, key), own(to, key), enter(scope, key)),
+  ])
+  return { ...merged, ...Object.fromEntries(entries) }
+}
+
+/**
+ * The document's next value, which keeps the objects that do not change. Throws `NOT_JSON`.
+ * @param {{ from: unknown, to: unknown }} form
+ * @param {Found | undefined} found
+ * @param {Scope} scope
+ * @returns {{ value: unknown, dropped: Dropped[] }}
+ */
+export const mergeForm = (form, found, scope) => {
+  const converter = new Converter([{ name: 'value', path: [], scope, isSynced: true }])
+  const json = [form.from, form.to, found?.value].map((value) => converter.toJson({ value }).value)
+  const [from, to, current] = json.map((it) => (it === undefined ? it : toShared(it, scope)))
+  const merged = mergeValues({ from, to, current }, scope)
+  const freezes = isContainer(json[2]) && Object.isFrozen(json[2])
+  const pass = { cache: new WeakMap(), rechecks: 0, isOrdered: false, freezes }
+  const kept = reconcile(json[2], merged.value, scope, pass)
+  const { value } = converter.fromJson({ value: kept }, { value: found?.value })
+  return { value: withLocalChanges(value, form.from, form.to, scope), dropped: merged.dropped }
+}

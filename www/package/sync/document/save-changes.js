@@ -1,0 +1,29 @@
+// `saveChanges` checks and copies its arguments. The engine does the rest: see form-saves.js.
+import { badArgument, invalidArgument } from '../../common/options.js'
+import { internalsOf } from '../../common/source.js'
+import { isId } from '../data/scope.js'
+import { isPlain } from '../data/values.js'
+import { DATA, toData } from '../data/without-proxies.js'
+
+/** @import * as api from '../../types/shared.js' */
+/** @import { SharedDocument } from './shared-document.js' */
+
+/** @type {typeof api.saveChanges} */
+export const saveChanges = (shared, path, values) => {
+  const document = /** @type {SharedDocument | undefined} */ (internalsOf(shared)?.document)
+  if (!document) throw badArgument('saveChanges', 'a document', shared)
+  const steps = typeof path === 'string' ? path.split('.') : path
+  if (!Array.isArray(steps) || !steps.every(isId))
+    throw badArgument('saveChanges', "a key, or a path such as ['cards', id]", path)
+  if (!isPlain(values) || !('from' in values && 'to' in values))
+    throw badArgument('saveChanges', 'an object with `from` and `to`', values)
+  if (Object(values.from)[DATA])
+    throw invalidArgument(
+      'saveChanges() got a live item of `useShared` as `from`, which has the changes of other users too: pass the value that `get()` had when the form opened',
+    )
+  // Like any edit, this reopens a released document, and throws during server rendering.
+  shared.set({})
+  const [from, to] = [toData(values.from), toData(values.to)]
+  const dropped = { path: steps.map(String), value: to }
+  document.save({ path: [...steps], from, to, dropped, set: shared.set })
+}

@@ -1,0 +1,60 @@
+// The three-way merge of values. The author's edits and those of everybody else are both found by
+// comparing with the value that the author saw, and are then applied like concurrent changes.
+import { mergeText } from '../../addons/text/merge-text.js'
+import { META } from '../data/values.js'
+import { compareParts } from './compare.js'
+import { describe } from './conflicts.js'
+import { Draft } from './draft.js'
+import { keySource } from './identity.js'
+import { isCounting } from './merge-writer.js'
+import { Editor, countEdit } from './operations.js'
+import { setsText } from './text-edits.js'
+
+/** @import { Dropped } from '../data/change.js' */
+/** @import { Scope } from '../data/scope.js' */
+/** @import { Edit } from './operations.js' */
+
+/** The name of the only path in the drafts of this file. */
+const ROOT = 'value'
+
+/**
+ * Turns the `set` of a counter or text into an edit that keeps what others have done to it.
+ * @type {(edit: Edit, seen: Draft, current: Draft) => Edit}
+ */
+const rebase = (edit, seen, current) => {
+  const cell = edit.op === 'set' && seen.find(edit.path)
+  if (!cell) return edit
+  if (isCounting(edit, cell)) return countEdit(edit.path, cell.value, edit.value)
+  const text = current.find(edit.path)?.value
+  // Two users who correct the same typo want one correction.
+  if (!setsText(edit, cell) || typeof text !== 'string' || text === edit.value) return edit
+  return { ...edit, value: mergeText(cell.value ?? '', edit.value, text).text }
+}
+
+/**
+ * Repeats in `current` what has turned `from` into `to`. All three are shared JSON. `dropped` has
+ * the edits that no longer fit, with paths that start at the value.
+ * @param {{ from: unknown, to: unknown, current: unknown }} values A `current` of `undefined` was
+ *   deleted, unless `from` is `undefined` too.
+ * @param {Scope} scope
+ * @returns {{ value: unknown, dropped: Dropped[] }}
+ */
+export const mergeValues = ({ from, to, current }, scope) => {
+  const parts = [{ name: ROOT, path: [ROOT], scope, isSynced: true }]
+  const state = { [ROOT]: from, [META]: { merge: { paths: [ROOT], rules: {}, ids: {} } } }
+  const [seen, merged] = [new Draft(state, parts), new Draft(state, parts)]
+  const context = { draft: seen, newKey: keySource(Math.random()) }
+  /** @param {unknown} value */
+  const editsTo = (value) => compareParts(parts, { [ROOT]: from }, { [ROOT]: value }, context)
+
+  const editor = new Editor(merged)
+  for (const edit of editsTo(current)) editor.apply(edit)
+  const isDeleted = current === undefined && from !== undefined
+  const lost = editsTo(to).filter(
+    (edit) => isDeleted || editor.apply(rebase(edit, seen, merged)) !== 'applied',
+  )
+  const dropped = lost
+    .map(describe)
+    .flatMap(({ path, value }) => (value === undefined ? [] : { path: path.slice(1), value }))
+  return { value: merged.root(ROOT).value, dropped }
+}
