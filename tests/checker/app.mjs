@@ -85,6 +85,12 @@ export const appAfter = (releases) => {
   const read = (state) => reshape(state, layout, FIRST)
   const write = (state) => reshape(state, FIRST, layout)
   const textPath = (card) => [...layout.columns, '*', ...layout.cards, card, ...layout.text]
+  /** A card's path, and its value in this version. */
+  const formOf = (column, card) => {
+    const state = write({ columns: [{ id: column, cards: [card] }] })
+    const [value] = [...layout.columns, 0, ...layout.cards].reduce((it, key) => it[key], state)
+    return { path: [...layout.columns, column, ...layout.cards, card.id], value }
+  }
   const initial = write(INITIAL)
   const rules = {
     version: releases.length + 1,
@@ -107,5 +113,5 @@ export const appAfter = (releases) => {
       args,
     ]
   const hasShape = (state) => isLike(state, initial)
-  return { rules, method: layout.method, read, write, textPath, hasShape }
+  return { rules, method: layout.method, read, write, textPath, formOf, hasShape }
 }

@@ -1,6 +1,6 @@
 // A user in a browser, with a real text field. The test provides `report`.
 import './clock.mjs'
-import { createShared } from '/shared.js'
+import * as library from '/shared.js'
 import { bindText } from '/text.js'
 import { createUser } from './user.mjs'
 
@@ -18,4 +18,4 @@ const { name, room, url, releases, offline } = JSON.parse(
 )
 const options = { room, offline, channel: { url, headers: { 'x-user': name } } }
 const { report } = globalThis
-globalThis.user = createUser({ createShared, createField, releases, options, report })
+globalThis.user = createUser({ library, createField, releases, options, report })

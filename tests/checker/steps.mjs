@@ -30,6 +30,7 @@ const FEATURES = {
   close: 60,
   tabs: 50,
   release: 85,
+  form: 70,
 }
 
 /**
@@ -176,6 +177,28 @@ export const createSteps = (seed, without) => {
     yield setLink(page.user, 'up')
   }
 
+  /** A user edits a card in a form and saves it once or twice, while others go on with that card. */
+  async function* form(page, viewOf) {
+    if (!(await viewOf(page))) yield { ...page, do: 'reload' }
+    const { shown, isHolding } = await viewOf(page)
+    const card = pick(cardsOf(shown))
+    if (!card || isHolding) return
+    yield { ...page, do: 'openForm', card: card.id }
+    const isOffline = sometimes('link', 3)
+    for (let saves = 1 + random(2); saves > 0; saves--) {
+      for (let turns = random(3); turns > 0; turns--)
+        yield* turn(rivalOf(page.user), viewOf, (view) => edits(view, card.id))
+      if (isOffline) yield setLink(page.user, pick(OUTAGES))
+      const change = sometimes('erase', 3) ? { text: '', erase: 1 + random(3) } : { text: word() }
+      const at = random(card.text.length + 1)
+      yield { ...page, do: 'saveForm', card: card.id, at, ...change, times: 1 + random(2) }
+      if (random(2)) yield* turn(rivalOf(page.user), viewOf, (view) => edits(view, card.id))
+    }
+    if (!isOffline) return
+    yield* restart(page, ['reload', 'crash'])
+    yield setLink(page.user, 'up')
+  }
+
   /** A user works while away, across one or two releases, and may load a new version meanwhile. */
   async function* trip(user, viewOf) {
     const choices = (view) => [...edits(view), ...reversals(view)]
@@ -200,6 +223,7 @@ export const createSteps = (seed, without) => {
     const page = pageOf(pick(USERS))
     if (mayRelease() && sometimes('link', 9))
       return trip(pick([...USERS, ...OFFLINE_USERS]), viewOf)
+    if (sometimes('form', 6)) return form(page, viewOf)
     if (sometimes('link', 5)) return collision(page, viewOf)
     const choices = (view) => [...edits(view), ...reversals(view), ...others(page.user, view)]
     return turn(page, viewOf, choices)

@@ -1,7 +1,7 @@
 // One user's page, in Node.js or in a browser. It takes steps, and reports what the user did and was
 // told. It uses only the public API.
 import { appAfter, marksIn } from './app.mjs'
-import { edited, placesOf } from './board.mjs'
+import { edited, findCard, placesOf } from './board.mjs'
 import { skipSecond } from './clock.mjs'
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
@@ -15,10 +15,10 @@ const difference = (before, after) => {
 }
 
 /**
- * `createField(board, path)` returns a bound field with `setSelectionRange`, `paste` and `unbind`.
+ * `library` is the module `conflux-wasm/shared`. `createField(board, path)` returns a bound field with `setSelectionRange`, `paste` and `unbind`.
  * `report` gets the events that oracle.mjs describes.
  */
-export const createUser = ({ createShared, createField, releases, options, report }) => {
+export const createUser = ({ library, createField, releases, options, report }) => {
   const app = appAfter(releases)
   const { version } = app.rules
   const onRejected = (
@@ -38,7 +38,7 @@ export const createUser = ({ createShared, createField, releases, options, repor
       estimated: marksIn(estimated.map(({ value }) => value)),
     })
   }
-  const board = createShared({ ...app.rules, ...options, onRejected })
+  const board = library.createShared({ ...app.rules, ...options, onRejected })
   const shown = () => app.read(board.get())
   board.subscribe(() => {
     const state = [board.getState(), board.get()].find((it) => !app.hasShape(it))
@@ -77,6 +77,30 @@ export const createUser = ({ createShared, createField, releases, options, repor
     else board.set(app.write(after))
   }
 
+  /** The open form: its card and column when it opened, and the text in its field. */
+  let form
+
+  const openForm = ({ card }) => {
+    const column = new Map(placesOf(shown())).get(card)
+    const opened = board.status().hasState && findCard(shown(), card)
+    form = opened && { column, opened, text: opened.text }
+  }
+
+  const saveForm = (step) => {
+    if (hold || form?.opened?.id !== step.card) return
+    const { column, opened, text } = form
+    const { at, erase = 0 } = step
+    form.text = text.slice(0, at) + step.text + text.slice(at + erase)
+    const { path, value: from } = app.formOf(column, opened)
+    const to = app.formOf(column, { ...opened, text: form.text }).value
+    const before = shown()
+    for (let i = 0; i < step.times; i++) library.saveChanges(board, path, { from, to })
+    // The user meant only this change, whatever the page has made of it.
+    const { removed, after } = difference(before, shown())
+    const erased = removed.filter((mark) => text.slice(at, at + erase).includes(mark))
+    reportWork({ is: 'edit', step, added: [...step.text], removed: erased, before, after })
+  }
+
   const reverse = (step) => {
     if (hold || !board.status()[step.do === 'undo' ? 'canUndo' : 'canRedo']) return
     const before = shown()
@@ -85,6 +109,8 @@ export const createUser = ({ createShared, createField, releases, options, repor
   }
 
   const commands = {
+    openForm,
+    saveForm,
     undo: reverse,
     redo: reverse,
     pause: skipSecond,

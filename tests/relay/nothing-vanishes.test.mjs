@@ -5,15 +5,17 @@ import WebSocket from 'ws'
 import { checkSeeds } from '../checker/check.mjs'
 import { startServer } from '../checker/server.mjs'
 import { createUser } from '../checker/user.mjs'
-import { createShared } from '../node/documents.mjs'
+import { entry } from '../node/documents.mjs'
 import { imported as conflux } from '../node/support.mjs'
 import { fieldAt } from '../node/text-field.mjs'
+
+const library = await entry('shared')
 
 const openDevice = ({ name, room, url }) => {
   const pages = []
   const open = (releases, report) => {
     const options = { conflux, room, channel: { url, headers: { 'x-user': name }, WebSocket } }
-    const page = createUser({ createShared, createField: fieldAt, releases, options, report })
+    const page = createUser({ library, createField: fieldAt, releases, options, report })
     pages.push(page)
     // Node.js stores nothing, so a user stays until the page has no unsaved work.
     return page.loaded().then(() => ({ ...page, mayClose: () => page.view().status.pending === 0 }))

@@ -13,7 +13,7 @@ import {
   useStatus,
 } from 'conflux-wasm/react'
 import { type SharedServerOptions, createServer } from 'conflux-wasm/server'
-import { createShared } from 'conflux-wasm/shared'
+import { createShared, saveChanges } from 'conflux-wasm/shared'
 import * as solid from 'conflux-wasm/solid'
 import * as svelte from 'conflux-wasm/svelte'
 import * as vue from 'conflux-wasm/vue'
@@ -106,3 +106,11 @@ const options = {
 createServer({ ...options, mirror: ({ state }) => state.title.length })
 createServer({ authorize: options.authorize, rooms: { 'note-*': { shared: {} } } })
 createShared({ name: 'fixed', id: 'a', clusterSize: 3, replaceAfter: 5000 })
+
+const expense = { id: 'a', name: 'Rent', amount: 5 }
+saveChanges(board, ['cards', expense.id], { from: expense, to: { amount: 7 } })
+saveChanges(board, 'title', { from: board.get().title, to: 'Bills' })
+// @ts-expect-error
+saveChanges(board, ['cards', expense.id], { from: expense, to: { amount: '7' } })
+// @ts-expect-error
+saveChanges(board, ['cards', expense.id], { to: expense })
