@@ -9,14 +9,14 @@ import { diffArrays } from 'diff'
 /** @typedef {[id: string, count: number]} Deleted The first characters that an edit deleted. */
 /** @typedef {{ at: number, end: number, insert: string }} Replacement */
 
+/** Splits a text into words and other characters. A script without spaces has only characters. */
+export const WORDS =
+  /(?:[^\P{L}\p{sc=Han}\p{sc=Hira}\p{sc=Kana}\p{sc=Thai}\p{sc=Laoo}\p{sc=Khmr}\p{sc=Mymr}]|[\p{M}\d])+|[^]/gu
 /**
  * Lines, then words: comparing characters would find letters of an old word in the one that
  * replaces it.
  */
-const TOKENS = [
-  /[^\n]*\n|[^\n]+/g,
-  /[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Greek}\d]+|[^]/gu,
-]
+const TOKENS = [/[^\n]*\n|[^\n]+/g, WORDS]
 /**
  * With more differing lines or words than this, a stretch counts as replaced. It bounds the work
  * that one perform can cause.

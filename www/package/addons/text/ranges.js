@@ -1,6 +1,7 @@
 // Finds the ranges in which two versions of a text differ: from its history, or by comparing them.
 import { align } from './align.js'
 import { diff, stepIn } from './edits.js'
+import { withWholeLineBreaks, withWholeWords } from './words.js'
 
 /** @import { Deleted, Run } from './align.js' */
 /** @import { EditStep } from './edits.js' */
@@ -122,12 +123,17 @@ export const stepsOf = (from, to, ranges) =>
     return step
   })
 
-/** @type {(from: string, to: string) => Range[]} */
+/**
+ * The ranges of an edit of which only the result is known.
+ * @type {(from: string, to: string) => Range[]}
+ */
 export const rangesBetween = (from, to) => {
   const { at, remove, insert } = diff(from, to)
+  /** @param {Range[]} exact */
+  const widen = (exact) => withWholeLineBreaks(from, to, withWholeWords(from, exact))
   /** @type {Range[]} */
   const ranges = []
-  for (const range of rangesOf(align(remove, insert), at)) {
+  for (const range of widen(rangesOf(align(remove, insert), at))) {
     const last = ranges.at(-1)
     // If the spaces of a replaced phrase stayed, the words of two users would alternate.
     if (last && to.slice(last.at + last.length, range.at) === ' ') {
@@ -136,5 +142,5 @@ export const rangesBetween = (from, to) => {
     } else ranges.push(range)
   }
   if (ranges.length <= MAX_RANGES) return ranges
-  return [{ at, end: at + remove.length, length: insert.length }]
+  return widen([{ at, end: at + remove.length, length: insert.length }])
 }
