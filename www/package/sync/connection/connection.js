@@ -380,7 +380,9 @@ export class Connection {
     const action = !this.model.root && this.#onlyOwn
     if (!action || !this.#session || this.#session.options.deserialize) return
     const { node } = this.#session
-    if (provisionalOf(node) !== hostOf(node)?.announced || isEqual(shown, values)) return
+    if (provisionalOf(node) !== hostOf(node)?.announced) return
+    if (this.model.parts.every(({ name, scope }) => isEqual(shown[name], values[name], scope)))
+      return
     this.#host.warn(
       `${action.label ?? action.type} had a different result in the store than in the shared state, so the store was corrected. A shared ` +
         'reducer must be pure and store only JSON, and no root reducer may change its slice. Name a logout in `logout`, or use `sync`',

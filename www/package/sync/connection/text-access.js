@@ -108,7 +108,11 @@ export class TextAccess {
     const { part, rest } = this.#split(keys)
     if (!part) return undefined
     let cell = this.#writer.draft.root(part.name)
-    for (const key of rest) cell = cell.isList ? cell.at(Number(key)) : cell.field(`${key}`)
+    for (const key of rest) {
+      // A cell or a row of a grid may not exist yet.
+      if (typeof key === 'number' && cell.value?.[key] === undefined) return undefined
+      cell = cell.isList ? cell.at(Number(key)) : cell.field(`${key}`)
+    }
     if (kindOf(cell.scope) !== 'text') {
       const pattern = keys.map((key) => (typeof key === 'number' ? '*' : key)).join('.')
       this.#connection.warn(

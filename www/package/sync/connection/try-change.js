@@ -3,6 +3,7 @@ import { UNDO } from '../data/change.js'
 import { Draft } from '../merge/draft.js'
 import { undoOf } from '../merge/merge-state.js'
 import { Editor, finderFor } from '../merge/operations.js'
+import { fitPadding } from '../merge/padding.js'
 import { splitRuns } from '../merge/runs.js'
 import { historyOf } from '../merge/text-history.js'
 import { fitText } from '../merge/text-judge.js'
@@ -45,8 +46,11 @@ export const tryChange = (state, change) => {
   const edits = []
   for (const given of splitRuns(change.edits)) {
     const edit = placed(given, draft, change.label === UNDO)
-    if (!edit || editor.apply(edit) !== 'applied') return undefined
-    edits.push(edit)
+    if (!edit) return undefined
+    for (const fitted of fitPadding(edit, draft)) {
+      if (editor.apply(fitted) !== 'applied') return undefined
+      edits.push(fitted)
+    }
   }
   return { change, edits, before: state, state: draft.state }
 }

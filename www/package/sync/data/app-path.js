@@ -1,6 +1,6 @@
 // Finds and replaces a value in an app's state, by a path such as `['cards', id, 'text']`.
 import { badArgument } from '../../common/options.js'
-import { enter, idOf, isId } from './scope.js'
+import { allowsHoles, enter, idOf, isId } from './scope.js'
 import { isContainer, own } from './values.js'
 
 /** @import { Id, Scope } from './scope.js' */
@@ -29,7 +29,7 @@ const childOf = (value, key) => {
 const hasItems = (value) => isContainer(value) || value instanceof Map
 
 /**
- * The last property of the path may be missing.
+ * The last property of the path may be missing, and so may a cell or a row of a grid.
  * @param {unknown} state
  * @param {Step[]} path
  * @param {Scope} rootScope
@@ -40,19 +40,22 @@ const hasItems = (value) => isContainer(value) || value instanceof Map
 export const findValue = (state, path, rootScope, previous, accepts = () => true) => {
   /** @type {(value: any, scope: Scope, depth: number) => Found | undefined} */
   const search = (value, scope, depth) => {
+    const step = path[depth]
+    const isCell = /^(0|[1-9]\d*)$/.test(`${step}`) && allowsHoles(scope, Number(step) + 1)
+    if (isCell) value ??= []
     const [isList, isMap] = [Array.isArray(value), value instanceof Map]
     if (depth === path.length) return accepts(value) ? { value, keys: [], ids: [] } : undefined
     if (!hasItems(value)) return undefined
-    const step = path[depth]
     /** @param {Id} key */
     const idAt = (key) => (isList ? idOf(childOf(value, key), scope) : undefined) ?? key
     /** @param {Id} key */
     const visit = (key) => {
       const [child, id] = [childOf(value, key), idAt(key)]
-      if (isList && child === undefined) return undefined
+      if (isList && !isCell && child === undefined) return undefined
       const found = search(child, enter(scope, id), depth + 1)
       return found && { ...found, keys: [key, ...found.keys], ids: [id, ...found.ids] }
     }
+    if (isList && isCell) return visit(Number(step))
     if (!isList && step !== null)
       return visit(isMap && (value.has(step) || !value.has(`${step}`)) ? step : `${step}`)
 
@@ -89,7 +92,7 @@ export const withValue = (value, keys, next) => {
   const [key, ...rest] = keys
   const child = withValue(childOf(value, key), rest, next)
   if (value instanceof Map) return new Map(value).set(key, child)
-  return Array.isArray(value)
-    ? Object.assign([...value], { [key]: child })
+  return typeof key === 'number'
+    ? Object.assign([...(value ?? [])], { [key]: child })
     : { ...value, [key]: child }
 }

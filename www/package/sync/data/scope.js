@@ -127,16 +127,32 @@ export const isWhole = (value, scope) => {
 export const enterItem = (scope, item, index) => enter(scope, idOf(item, scope) ?? index)
 
 /**
+ * Whether a list of this length may have holes. The limit catches an id that is used as an index.
+ * @type {(scope: Scope, length: number) => boolean}
+ */
+export const allowsHoles = (scope, length) => kindOf(scope) === 'positional' && length <= 100_000
+
+/**
+ * An array's item. A hole in a positional list counts as `null`, as it does in JSON.
+ * @type {(list: unknown[], index: number, scope: Scope) => unknown}
+ */
+export const itemAt = (list, index, scope) =>
+  list[index] === undefined && allowsHoles(scope, list.length) ? null : list[index]
+
+/**
  * Deep equality, apart from local properties and the order of keys.
  * @type {(a: any, b: any, scope?: Scope) => boolean}
  */
 export const isEqual = (a, b, scope = scopeAt([])) => {
   if (a === b) return true
   if (!isSameKind(a, b) || scope.depth > MAX_DEPTH) return false
-  if (Array.isArray(a))
-    return (
-      a.length === b.length && a.every((item, i) => isEqual(item, b[i], enterItem(scope, item, i)))
-    )
+  if (Array.isArray(a)) {
+    /** @type {(item: unknown, i: number) => boolean} */
+    const differs = (item, i) =>
+      !isEqual(itemAt(a, i, scope), itemAt(b, i, scope), enterItem(scope, item, i))
+    // Unlike `every`, `findIndex` visits holes.
+    return a.length === b.length && a.findIndex(differs) < 0
+  }
   const keys = sharedKeys(a, scope)
   return (
     keys.length === sharedKeys(b, scope).length &&
@@ -179,7 +195,9 @@ export const toShared = (value, scope) => {
       'store its parts side by side, and refer to them by id',
     )
   if (Array.isArray(value))
-    return Array.from(value, (item, i) => toShared(item, enterItem(scope, item, i)))
+    return Array.from(value, (item, i) =>
+      toShared(itemAt(value, i, scope), enterItem(scope, item, i)),
+    )
   if (isPlain(value))
     return Object.fromEntries(
       sharedKeys(value, scope).map((key) => [key, toShared(value[key], enterShared(scope, key))]),

@@ -11,6 +11,7 @@ import {
   isId,
   isLocal,
   isWhole,
+  itemAt,
   toShared,
 } from '../data/scope.js'
 import { groupBy, isContainer, isSameKind, own } from '../data/values.js'
@@ -32,7 +33,7 @@ import { classifyChange } from './slots.js'
 /** @import { Path } from './identity.js' */
 /** @import { Trace } from './matching.js' */
 /** @import { Arrival } from './moves.js' */
-/** @import { Edit, Place, SetEdit } from './operations.js' */
+/** @import { Add, Edit, Place, SetEdit } from './operations.js' */
 /**
  * @typedef {object} Context
  * @property {Draft} draft
@@ -170,19 +171,16 @@ class Comparison {
       const sources = matchItems(before, after, scope, trace)
       return this.#compareKeyed({ before, after, cells, sources }, after, list, scope)
     }
-    for (const [i, item] of after.entries()) {
-      if (i < cells.length) {
-        this.#compareItem(before[i], item, i, cells[i], scope, kind === 'exchange')
-      } else {
-        const value = toShared(item, enter(scope, i))
-        this.#edits.push({
-          op: 'add',
-          path: list.path,
-          items: [[i, value]],
-          ...(i > 0 && { after: i - 1 }),
-        })
-      }
+    /** @type {Add['items']} */
+    const items = []
+    for (const i of after.keys()) {
+      const [old, item] = [itemAt(before, i, scope), itemAt(after, i, scope)]
+      if (i < cells.length) this.#compareItem(old, item, i, cells[i], scope, kind === 'exchange')
+      else items.push([i, toShared(item, enter(scope, i))])
     }
+    // One edit has all appended items, because a later one shows which are padding (padding.js).
+    const place = cells.length > 0 && { after: cells.length - 1 }
+    if (items.length > 0) this.#edits.push({ op: 'add', path: list.path, items, ...place })
     for (const cell of cells.slice(after.length).reverse()) this.#replace(undefined, cell, scope)
   }
 

@@ -10,6 +10,7 @@ import { Draft } from './draft.js'
 import { fingerprint, readable } from './identity.js'
 import { requireWritten } from './merge-state.js'
 import { Editor } from './operations.js'
+import { fitPadding, isOnlyPadding } from './padding.js'
 import { joinRuns, splitRuns } from './runs.js'
 import { hasTexts, textAfter } from './text-history.js'
 import { fitText, isTextEdit } from './text-judge.js'
@@ -228,14 +229,25 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
     if (value !== undefined) return { op: 'set', path: edit.path, value }
     return { op: 'set', path: edit.path, value: describe(edit).value, expects: '' }
   }
+  let rewritten = 0
+  /**
+   * An edit that was fitted to a grid repeats stored values and paths, so it can be far larger.
+   * @param {Edit} edit
+   */
+  const countRewritten = (edit) => {
+    rewritten += JSON.stringify(edit).length
+    if (rewritten > MAX_COPIED) throw fail('TOO_LARGE', 'a change pads too many filled cells')
+  }
   // Join the edits before judging them. Joining can reorder hand-written edits, and the reducer
   // gets the joined ones.
   const split = splitRuns(edits)
   const packed = joinRuns(isUndo ? fitPlaces(keepReferences(split, state), state) : split)
-  const judged = splitRuns(packed).map((given) => {
+  const judged = splitRuns(packed).flatMap((given) => {
     const edit = given.op === 'text' ? placeText(given) : given
     checkValues(edit, draft)
-    const outcome = editor.apply(edit)
+    const fitted = fitPadding(edit, draft)
+    for (const it of fitted) if (it !== edit) countRewritten(it)
+    const outcome = fitted.map((it) => editor.apply(it))[fitted.length - 1]
     const whole = outcome === 'mismatch' && !isUndo && wholeOf?.(edit)
     if (whole) return editor.apply(whole) && whole
     const name = `${edit.path[0]}`
@@ -246,12 +258,12 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
     const conflict = isUndo
       ? isDocument && conflictOfUndo(edit, outcome)
       : conflictOf(edit, outcome, drafts, page)
-    if (conflict) report(given, ...conflict)
-    return edit
+    if (conflict && !isOnlyPadding(edit)) report(given, ...conflict)
+    return fitted
   })
   if (isUndo && !editor.hasChanged)
     throw fail('SYNC_CONFLICT', 'Somebody else has changed everything that this would undo.')
-  const isRewritten = wholeOf || packed.some(({ op }) => op === 'text')
+  const isRewritten = wholeOf || rewritten > 0 || packed.some(({ op }) => op === 'text')
   return [
     {
       type: CHANGE,

@@ -14,6 +14,7 @@ import { LongValues } from './long-values.js'
 import { judgeEdits } from './merge-judge.js'
 import { baseOf } from './merge-state.js'
 import { Editor, countEdit } from './operations.js'
+import { appendsNull, guardPadding } from './padding.js'
 import { joinRuns } from './runs.js'
 import { suggestRule } from './suggestions.js'
 import { editOfCurrent, typingIn } from './text-edits.js'
@@ -38,6 +39,11 @@ import { UnsavedWork } from './unsaved-work.js'
  * them all again.
  */
 const MAX_FOLDED_STEPS = 50
+/**
+ * Guarding its padding makes a change larger, and only the judge of an earlier release needs that.
+ * So it is done only if the result takes at most this share of `maxActionBytes`.
+ */
+const MAX_SPLIT_SHARE = 1 / 16
 
 /** @param {Edit[]} edits */
 const bytesOf = (edits) => jsonBytes(joinRuns(edits))
@@ -244,6 +250,8 @@ export class MergeWriter {
       const both = merging(this.#editsFrom(draft), draft, foldedEdit(previous.edits, this.#draft))
       if (both.some((it) => it.op === 'text' && it.steps.length > MAX_FOLDED_STEPS))
         return undefined
+      // The earlier change's padding is no padding once the value after it is gone.
+      if (both.some((it) => appendsNull(it, draft))) return undefined
       const bytes = bytesOf(both)
       if (bytes > maxBytes && bytes > bytesOf(edits)) return undefined
       settlePrevious?.()
@@ -280,14 +288,18 @@ export class MergeWriter {
       const [form, settle] = cell ? this.#prepare(edit, cell, link) : [edit]
       /** @type {Edit} */
       const sent = cell && needsInferredHint(cell) ? { ...form, isInferred: true } : form
+      const split = cell ? guardPadding(sent, cell) : [sent]
       this.unsaved?.note(edit, this.#draft)
       // Apply a text edit to the current revision, because the page may have more pending edits
       // than the history keeps.
       editor.apply(cell && edit.op === 'text' ? editOfCurrent(cell, edit) : edit)
-      return { sent, settle }
+      return { sent, split, settle }
     })
     const names = [...new Set(pathsOf(edits).map(([name]) => `${name}`))]
-    const packed = joinRuns(prepared.map(({ sent }) => sent))
+    const [whole, split] = [prepared.map(({ sent }) => sent), prepared.flatMap((it) => it.split)]
+    const maySplit =
+      split.length > whole.length && bytesOf(split) <= (link.maxBytes ?? Infinity) * MAX_SPLIT_SHARE
+    const packed = joinRuns(maySplit ? split : whole)
     const onSettled = () => prepared.splice(0).forEach(({ settle }) => settle?.())
     this.#newest = state && { edits: packed, state }
     this.#settleNewest = onSettled

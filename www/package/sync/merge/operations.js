@@ -83,7 +83,7 @@ import { storeText, textAfter, withoutHistories } from './text-history.js'
  * Whether two values are compared and merged part by part.
  * @type {(a: Cell, b: Cell) => boolean}
  */
-const isMergeable = (a, b) =>
+export const isMergeable = (a, b) =>
   ![a, b].some(({ value }) => isWhole(value, a.scope)) &&
   a.isList === b.isList &&
   a.recordId === b.recordId

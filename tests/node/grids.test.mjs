@@ -1,0 +1,302 @@
+// Users fill different cells of positional lists at once.
+import assert from 'node:assert/strict'
+import path from 'node:path'
+import { describe, it } from 'node:test'
+import { pathToFileURL } from 'node:url'
+import WebSocket from 'ws'
+import { release } from '../releases.mjs'
+import { concurrently, createShared, openDocuments } from './documents.mjs'
+import { generator } from './random-edits.mjs'
+import { edit, inDevelopment, openRoom, race, settle, warnings } from './stores.mjs'
+import { imported as conflux, startRelay } from './support.mjs'
+import { fieldAt } from './text-field.mjs'
+
+const POSITIONAL = { kind: 'positional' }
+const GRID = { rows: POSITIONAL, 'rows.*': POSITIONAL }
+const TEXTS = { ...GRID, 'rows.*.*': { kind: 'text' } }
+
+const open = (t, merge = GRID, more = {}) =>
+  openDocuments(t, { initial: { rows: [['top']] }, merge, ...more })
+
+/** Writes a cell as a spreadsheet does, which leaves holes. */
+const fill = (page, row, column, value) =>
+  page.set('rows', (rows) =>
+    Object.assign([...rows], { [row]: Object.assign([...(rows[row] ?? [])], { [column]: value }) }),
+  )
+
+/** The cells that have a value, by `row,column`. */
+const cellsOf = (page) =>
+  Object.fromEntries(
+    page
+      .get()
+      .rows.flatMap((cells, row) => (cells ?? []).map((it, column) => [`${row},${column}`, it]))
+      .filter(([, value]) => value !== null),
+  )
+
+/** One user's rows, the other's, and the result, all as JSON. */
+const CASES = {
+  'one row': ['[["top","a"]]', '[["top",null,"b"]]', '[["top","a","b"]]'],
+  'both padded': ['[["top",null,"a"]]', '[["top",null,null,"b"]]', '[["top",null,"a","b"]]'],
+  'a new row': ['[["top"],["a"]]', '[["top"],[null,"b"]]', '[["top"],["a","b"]]'],
+  'a new row, both padded': [
+    '[["top"],[null,"a"]]',
+    '[["top"],[null,null,"b"]]',
+    '[["top"],[null,"a","b"]]',
+  ],
+  'a row of padding': ['[["top"],["a"]]', '[["top"],null,["b"]]', '[["top"],["a"],["b"]]'],
+  'a blank row': ['[["top"],["a"]]', '[["top"],[null,null],["b"]]', '[["top"],["a",null],["b"]]'],
+  'objects and lists': [
+    '[["top",{"id":1,"tags":["x"]},{"n":1},["y"],[1,2],0]]',
+    '[["top",null,null,null,null,null,{"n":2}]]',
+    '[["top",{"id":1,"tags":["x"]},{"n":1},["y"],[1,2],0,{"n":2}]]',
+  ],
+}
+
+const eachOrder = function* () {
+  for (const [name, json] of Object.entries(CASES)) {
+    const [one, other, both] = json.map((it) => JSON.parse(it))
+    yield [name, one, other, both]
+    yield [`${name}, reversed`, other, one, both]
+  }
+}
+
+describe('padding overwrites nothing', () => {
+  for (const [name, first, second, both] of eachOrder()) {
+    it(name, async (t) => {
+      const { ann, bob } = await open(t)
+      await concurrently(ann, bob, () => [ann.set('rows', first), bob.set('rows', second)])
+      assert.deepEqual([ann.get().rows, bob.get().rows], [both, both])
+      assert.deepEqual([ann.rejected, bob.rejected], [[], []])
+    })
+  }
+
+  it('in Redux and Zustand, whose holes become `null`', async (t) => {
+    inDevelopment(t)
+    const warned = warnings(t)
+    const { ann, bob } = await openRoom(t, { rows: [['top']] }, { merge: GRID })
+    await race([ann, (d) => (d.rows[0][2] = 'a')], [bob, (d) => (d.rows[0][3] = 'b')])
+    await race([bob, (d) => (d.rows[2] = ['c'])], [ann, (d) => (d.rows[3] = ['d'])])
+    const rows = [['top', null, 'a', 'b'], null, ['c'], ['d']]
+    assert.deepEqual([ann.get().rows, bob.get().rows], [rows, rows])
+    edit(
+      bob,
+      (d) => (d.rows[2][3] = 'e'),
+      (d) => delete d.rows[0][2],
+    )
+    await settle(bob, ann)
+    for (const store of [ann, bob])
+      assert.deepEqual(store.get().rows.slice(0, 3), [
+        ['top', null, null, 'b'],
+        null,
+        ['c', null, null, 'e'],
+      ])
+    assert.deepEqual([ann.rejected, bob.rejected, warned], [[], [], []])
+  })
+
+  it('in a list that both users create, inside an object or an item', async (t) => {
+    const merge = { 'sheet.row': POSITIONAL, 'tabs.*.row': POSITIONAL }
+    const { ann, bob } = await openDocuments(t, { initial: { tabs: [] }, merge })
+    const withRow = (row) => ({ sheet: { row }, tabs: [{ id: 1, row }] })
+    await concurrently(ann, bob, () => [ann.set(withRow(['a'])), bob.set(withRow([null, 'b']))])
+    assert.deepEqual([ann.get(), bob.rejected], [withRow(['a', 'b']), []])
+  })
+
+  it('in a paste that is nearly too large', async (t) => {
+    const { ann, bob } = await open(t, GRID, { maxActionBytes: 20_000 })
+    const pasted = Array.from({ length: 500 }, () => [null, 'b', null, 'b'])
+    await concurrently(ann, bob, () => [
+      fill(ann, 1, 2, 'a'),
+      bob.set('rows', [['top'], ...pasted]),
+    ])
+    assert.deepEqual([ann.get().rows[1], bob.rejected], [[null, 'b', 'a', 'b'], []])
+  })
+
+  it('from a page that has not caught up, whose cells also fill padding', async (t) => {
+    const { ann, create } = await open(t)
+    fill(ann, 0, 1, 'a')
+    fill(ann, 0, 3, 'a')
+    fill(ann, 2, 1, 'a')
+    await settle(ann)
+    const bob = create()
+    bob.set('rows', [['top', null, 'b'], ['b'], ['b', null, 'b']])
+    await bob.ready()
+    await settle(bob, ann)
+    const rows = [['top', 'a', 'b', 'a'], ['b'], ['b', 'a', 'b']]
+    assert.deepEqual([ann.get().rows, bob.rejected], [rows, []])
+  })
+
+  it('in a gesture, also if it moves its value back', async (t) => {
+    for (const [to, row] of [
+      [4, ['top', null, 'a', null, 'b']],
+      [1, ['top', 'b', 'a', null]],
+    ]) {
+      const { ann, bob } = await open(t)
+      await concurrently(ann, bob, async () => {
+        fill(ann, 0, 2, 'a')
+        const end = bob.gesture()
+        await fill(bob, 0, 3, 'b')
+        await [fill(bob, 0, 3, null), fill(bob, 0, to, 'b')]
+        end()
+      })
+      assert.deepEqual([ann.get().rows, bob.rejected], [[row], []])
+      await bob.undo()
+      assert.deepEqual(cellsOf(bob), { '0,0': 'top', '0,2': 'a' })
+    }
+  })
+})
+
+it('any other `null` clears its cell', async (t) => {
+  const { ann, bob } = await open(t)
+  await concurrently(ann, bob, () => {
+    ann.set('rows', [['TOP', 'a', 'a', 'a']])
+    bob.set('rows', [[null, null, 'b', null]])
+  })
+  assert.deepEqual([ann.get().rows, bob.rejected], [[[null, 'a', 'b', null]], []])
+})
+
+it('a cell beyond a shortened row is handed back without its padding', async (t) => {
+  const { ann, bob } = await open(t)
+  await concurrently(ann, bob, () => [ann.set('rows', [[]]), fill(bob, 0, 2, 'b')])
+  assert.deepEqual(bob.rejected, [['SYNC_CONFLICT', [{ path: ['rows', '0'], value: ['b'] }]]])
+})
+
+it('a hole is refused in a keyed list, and before an index that must be an id', async (t) => {
+  const { ann } = await open(t)
+  await ann.set('tags', Object.assign([], { 1: 'x' }))
+  await fill(ann, 0, 200_000, 'x')
+  await settle(ann)
+  assert.deepEqual([ann.get(), ann.rejected], [{ rows: [['top']] }, ['NOT_JSON', 'NOT_JSON']])
+})
+
+it('the judge refuses padding that would make it copy a long value again and again', async (t) => {
+  const { ann } = await open(t)
+  fill(ann, 0, 0, 'x'.repeat(500_000))
+  await settle(ann)
+  const items = [null, 'a'].map((value, i) => [i, value])
+  const edits = Array(5000).fill({ op: 'add', path: ['doc', 'rows', [0]], items })
+  const change = { type: '@@conflux/change', label: 'edit', edits }
+  await assert.rejects(ann.node.perform('dispatch', [change]), /pads too many/)
+})
+
+it('a method may leave holes', async (t) => {
+  const methods = { put: () => ({ rows: [Object.assign(['top'], { 2: 'm' })] }) }
+  const { ann } = await open(t, GRID, { methods })
+  await ann.perform('put')
+  assert.deepEqual(ann.get().rows, [['top', null, 'm']])
+})
+
+it("undo and redo leave the other user's cell alone", async (t) => {
+  const { ann, bob } = await open(t)
+  await concurrently(ann, bob, () => [fill(ann, 1, 0, 'a'), fill(bob, 1, 2, 'b')])
+  await bob.undo()
+  assert.deepEqual(bob.get().rows, [['top'], ['a']])
+  await bob.redo()
+  assert.deepEqual(bob.get().rows, [['top'], ['a', null, 'b']])
+
+  await concurrently(bob, ann, () => [fill(ann, 0, 1, 'a'), fill(bob, 0, 2, 'b')])
+  await ann.undo()
+  assert.deepEqual(ann.get().rows[0], ['top', null, 'b'])
+})
+
+it('a redo fills padding that has taken its place', async (t) => {
+  const { ann, bob } = await open(t)
+  await fill(ann, 0, 1, 'a')
+  await ann.undo()
+  await settle(ann, bob)
+  fill(bob, 0, 2, 'b')
+  await settle(bob, ann)
+  await ann.redo()
+  assert.deepEqual(ann.get().rows, [['top', 'a', 'b']])
+})
+
+it('undo skips an appended cell that another one follows', async (t) => {
+  const { ann, bob } = await open(t)
+  await concurrently(ann, bob, () => [fill(ann, 0, 1, 'a'), fill(bob, 0, 2, 'b')])
+  await ann.undo().catch(() => {})
+  await settle(ann, bob)
+  assert.deepEqual(bob.get().rows, [['top', 'a', 'b']])
+})
+
+describe('a field for a missing cell', () => {
+  const storing = (page, row, column) => (text) => fill(page, row, column, text)
+  for (const [name, setter] of Object.entries({ itself: () => {}, 'its function': storing })) {
+    it(`creates the cell and its row by ${name}`, async (t) => {
+      inDevelopment(t)
+      const warned = warnings(t)
+      const { ann, bob } = await open(t, TEXTS)
+      const bind = (page, ...cell) => fieldAt(page, ['rows', ...cell], setter(page, ...cell))
+      const [mine, other, same] = [bind(ann, 2, 1), bind(bob, 2, 3), bind(bob, 2, 1)]
+      await concurrently(ann, bob, () => [mine.type('hi'), other.type('yo')])
+      await concurrently(ann, bob, () => [mine.type('!'), same.setSelectionRange(0).type('oh ')])
+      assert.deepEqual(ann.get().rows, [['top'], null, [null, 'oh hi!', null, 'yo']])
+      assert.deepEqual([`${mine}`, `${other}`, bob.rejected, warned], ['oh hi!|', 'yo|', [], []])
+    })
+  }
+})
+
+const FIRST = Number(process.env.CONFLUX_SEED ?? 1)
+for (let seed = FIRST; seed < FIRST + Number(process.env.CONFLUX_SEEDS ?? 12); seed++) {
+  it(`three users fill random cells, and lose none (seed ${seed})`, async (t) => {
+    const random = generator(seed)
+    const { judge, ann, bob, open: openPage } = await open(t, seed % 2 ? GRID : TEXTS)
+    const users = [ann, bob, await openPage()]
+    const [expected, authors] = [{ '0,0': 'top' }, {}]
+    for (let size = 3; size < 12; size += 2) {
+      for (const page of users) {
+        page.node.simulate({ isolated: true })
+        const end = random(3) ? undefined : page.gesture()
+        for (let i = random(4); i > 0; i--) {
+          const [row, column] = [random(size), random(size)]
+          const key = `${row},${column}`
+          if (key in expected) continue
+          authors[key] = page
+          fill(page, row, column, (expected[key] = seed % 2 && random(2) ? { key } : key))
+          if (random(2)) await undefined
+        }
+        await undefined
+        end?.()
+      }
+      for (const waiting = [...users]; waiting.length > 0;) {
+        const [page] = waiting.splice(random(waiting.length), 1)
+        page.node.simulate({ isolated: false })
+        await page.settled()
+      }
+      await settle(judge, ...users)
+      for (const page of users) assert.deepEqual([cellsOf(page), page.rejected], [expected, []])
+    }
+    // Ann's undos remove only cells that she has written.
+    for (let i = 0; i < 20; i++) await ann.undo().catch(() => {})
+    for (const [key, value] of Object.entries(expected))
+      if (authors[key] !== ann) assert.deepEqual(cellsOf(ann)[key], value)
+  })
+}
+
+const old = release('430e2c1')
+for (const oldRole of ['judge', 'users']) {
+  it(`both cells survive with the ${oldRole} of 430e2c1`, { skip: old.skip }, async (t) => {
+    const relay = await startRelay({ args: ['--memory'] })
+    t.after(() => relay.stop())
+    const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, WebSocket }
+    const earlier = await import(pathToFileURL(path.join(old.packageDir, 'sharednode.js')).href)
+    let [count, conflicts] = [0, 0]
+    for (const [name, first, second, both] of eachOrder()) {
+      const common = { room: `r${count}`, channel, initial: { rows: [['top']] }, merge: GRID }
+      const pages = []
+      for (const role of ['judge', 'users', 'users']) {
+        const options = { ...common, name: `${count++}`, onRejected: () => conflicts++ }
+        const page =
+          role === oldRole
+            ? earlier.createShared({ ...options, conflux: old.conflux })
+            : createShared({ ...options, conflux })
+        t.after(page.close)
+        await page.ready()
+        pages.push(page)
+      }
+      const [, ann, bob] = pages
+      await concurrently(ann, bob, () => [ann.set('rows', first), bob.set('rows', second)])
+      assert.deepEqual([ann.get().rows, bob.get().rows], [both, both], name)
+    }
+    // The earlier judge reports guarded padding that meets a value.
+    assert.equal(conflicts > 0, oldRole === 'judge')
+  })
+}
