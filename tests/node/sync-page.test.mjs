@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { legacy_createStore } from 'redux'
+import { block, toJs } from '../relay/app-server.mjs'
 import { concurrently, openDocuments } from './documents.mjs'
 import { edit, openRoom, openStore, race, redux, settle, undoEntry } from './stores.mjs'
 import { imported as conflux, snippets } from './support.mjs'
@@ -42,6 +43,21 @@ it('a document merges typing and clicks, and keeps a selection in its page', asy
   const card = { id: 'a', text: 'the fox runs', likes: 2 }
   assert.deepEqual(ann.get().cards, [{ ...card, selected: true }])
   assert.deepEqual(bob.get().cards, [{ ...card, selected: false }])
+})
+
+it('the last sort wins in a method, and a local sort changes nothing', async (t) => {
+  const code = toJs((await block('sync', 'sortForEverybody')).replace(/^import .*|^export /gm, ''))
+  const run = new Function(
+    'createShared',
+    `${code}; return { table, sortForEverybody, rowsToShow }`,
+  )
+  const { methods } = run((options) => options).table
+  const initial = { rows: [...'cafbed'].map((name) => ({ id: name, name })) }
+  const { ann, bob } = await openDocuments(t, { initial, methods })
+  const [asAnn, asBob] = [ann, bob].map((page) => run(() => page))
+  const namesOf = (rows) => rows.map(({ name }) => name).join('')
+  await concurrently(ann, bob, () => [asAnn.sortForEverybody(1), asBob.sortForEverybody(-1)])
+  assert.deepEqual([asAnn.rowsToShow(1), ann.get().rows].map(namesOf), ['abcdef', 'fedcba'])
 })
 
 it('a document rolls back the 101st card', async (t) => {
