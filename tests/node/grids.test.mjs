@@ -4,8 +4,9 @@ import path from 'node:path'
 import { describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
+import { createStore } from 'zustand/vanilla'
 import { release } from '../releases.mjs'
-import { concurrently, createShared, openDocuments } from './documents.mjs'
+import { concurrently, createShared, entry, openDocuments } from './documents.mjs'
 import { generator } from './random-edits.mjs'
 import { edit, inDevelopment, openRoom, race, settle, warnings } from './stores.mjs'
 import { imported as conflux, startRelay } from './support.mjs'
@@ -90,6 +91,32 @@ describe('padding overwrites nothing', () => {
         null,
         ['c', null, null, 'e'],
       ])
+    assert.deepEqual([ann.rejected, bob.rejected, warned], [[], [], []])
+  })
+
+  it("in Vue's mutable state and in an attached store", async (t) => {
+    inDevelopment(t)
+    const warned = warnings(t)
+    const { useShared } = await entry('vue')
+    const merge = { 'sheet.rows': POSITIONAL, 'sheet.rows.*': POSITIONAL }
+    const { ann, create } = await openDocuments(t, { merge })
+    ann.set('sheet', { rows: [['top']] })
+    await settle(ann)
+    const [bob, store] = [create(), createStore(() => ({ rows: [] }))]
+    bob.attach('sheet', store)
+    await bob.ready()
+    const sheet = useShared(ann, 'sheet')
+    const attached = { set: (_, change) => store.setState(({ rows }) => ({ rows: change(rows) })) }
+    await concurrently(ann, bob, () => {
+      sheet.value.rows[0][2] = 'a'
+      sheet.value.rows[2] = []
+      sheet.value.rows[2][1] = 'a'
+      fill(attached, 0, 3, 'b')
+      fill(attached, 2, 2, 'b')
+    })
+    const rows = [['top', null, 'a', 'b'], null, [null, 'a', 'b']]
+    for (const shown of [ann.get().sheet, sheet.value, store.getState()])
+      assert.deepEqual(shown.rows, rows)
     assert.deepEqual([ann.rejected, bob.rejected, warned], [[], [], []])
   })
 
