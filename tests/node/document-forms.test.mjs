@@ -107,6 +107,23 @@ describe('a save', () => {
     assert.deepEqual(shown(ann), { ...card('a'), ...ANNS, note: BOTH.note })
   })
 
+  it('fills a row or a cell of a grid without erasing the cells of others', async (t) => {
+    const positional = { kind: 'positional' }
+    const merge = { rows: positional, 'rows.*': positional, 'rows.*.*': { kind: 'text' } }
+    const { ann, bob, sync } = await openBoard(t, { merge, initial: { todo: [], rows: [['a']] } })
+    ann.set('rows', [['a', 'Ann']])
+    await sync()
+    saveChanges(bob, ['rows', 0], { from: ['a'], to: ['a', null, 'Bob'] })
+    saveChanges(bob, ['rows', 0, 1], { from: null, to: 'Bob, ' })
+    saveChanges(bob, ['rows', 1, 1], { from: null, to: 'new' })
+    await sync()
+    const rows = [
+      ['a', 'Bob, Ann', 'Bob'],
+      [null, 'new'],
+    ]
+    assert.deepEqual([ann.get().rows, bob.rejected], [rows, []])
+  })
+
   it('makes a correction once that somebody else has made too', async (t) => {
     const { ann, bob, sync, opened } = await openBoard(t)
     edit(ann, { note: 'Pay by Monday' })

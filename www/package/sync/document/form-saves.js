@@ -121,8 +121,7 @@ export class FormSaves {
     const to = completed(form.to, from)
     if (isSame(from, to)) return {}
     const scope = (found?.ids ?? path).reduce(enter, this.#scope)
-    // Without its parent, a value counts as deleted even if it is new.
-    const { value, dropped } = mergeForm({ from: found ? from : (from ?? null), to }, found, scope)
+    const { value, dropped } = mergeForm({ from, to }, found, scope)
     const prefix = ['doc', ...(found?.ids ?? path).map(String)]
     this.#connection.report(
       'set',

@@ -33,7 +33,7 @@ export const checkIds = (state, { keys, ids }, scope) => {
       throw invalidArgument(
         `saveChanges() cannot find an item of \`${ids.slice(0, i).join('.')}\` by its index: give the items ids, or save the whole list`,
       )
-    value = value instanceof Map ? value.get(key) : value[key]
+    value = value instanceof Map ? value.get(key) : value?.[key]
     scope = enter(scope, ids[i])
   }
 }
@@ -68,7 +68,7 @@ const withLocalChanges = (merged, from, to, scope) => {
 /**
  * The document's next value, which keeps the objects that do not change. Throws `NOT_JSON`.
  * @param {{ from: unknown, to: unknown }} form
- * @param {Found | undefined} found
+ * @param {Found | undefined} found Absent if the value's item has been deleted.
  * @param {Scope} scope
  * @returns {{ value: unknown, dropped: Dropped[] }}
  */
@@ -76,7 +76,8 @@ export const mergeForm = (form, found, scope) => {
   const converter = new Converter([{ name: 'value', path: [], scope, isSynced: true }])
   const json = [form.from, form.to, found?.value].map((value) => converter.toJson({ value }).value)
   const [from, to, current] = json.map((it) => (it === undefined ? it : toShared(it, scope)))
-  const merged = mergeValues({ from, to, current }, scope)
+  const isDeleted = !found || (current === undefined && (from ?? null) !== null)
+  const merged = mergeValues({ from, to, current, isDeleted }, scope)
   const freezes = isContainer(json[2]) && Object.isFrozen(json[2])
   const pass = { cache: new WeakMap(), rechecks: 0, isOrdered: false, freezes }
   const kept = reconcile(json[2], merged.value, scope, pass)

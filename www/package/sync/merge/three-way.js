@@ -8,6 +8,7 @@ import { Draft } from './draft.js'
 import { keySource } from './identity.js'
 import { isCounting } from './merge-writer.js'
 import { Editor, countEdit } from './operations.js'
+import { fitPadding } from './padding.js'
 import { setsText } from './text-edits.js'
 
 /** @import { Dropped } from '../data/change.js' */
@@ -34,12 +35,11 @@ const rebase = (edit, seen, current) => {
 /**
  * Repeats in `current` what has turned `from` into `to`. All three are shared JSON. `dropped` has
  * the edits that no longer fit, with paths that start at the value.
- * @param {{ from: unknown, to: unknown, current: unknown }} values A `current` of `undefined` was
- *   deleted, unless `from` is `undefined` too.
+ * @param {{ from: unknown, to: unknown, current: unknown, isDeleted: boolean }} values
  * @param {Scope} scope
  * @returns {{ value: unknown, dropped: Dropped[] }}
  */
-export const mergeValues = ({ from, to, current }, scope) => {
+export const mergeValues = ({ from, to, current, isDeleted }, scope) => {
   const parts = [{ name: ROOT, path: [ROOT], scope, isSynced: true }]
   const state = { [ROOT]: from, [META]: { merge: { paths: [ROOT], rules: {}, ids: {} } } }
   const [seen, merged] = [new Draft(state, parts), new Draft(state, parts)]
@@ -49,11 +49,13 @@ export const mergeValues = ({ from, to, current }, scope) => {
 
   const editor = new Editor(merged)
   for (const edit of editsTo(current)) editor.apply(edit)
-  const isDeleted = current === undefined && from !== undefined
-  const lost = editsTo(to).filter(
-    (edit) => isDeleted || editor.apply(rebase(edit, seen, merged)) !== 'applied',
-  )
-  const dropped = lost
+  /** @param {Edit} edit */
+  const apply = (edit) =>
+    fitPadding(rebase(edit, seen, merged), merged)
+      .map((fitted) => editor.apply(fitted))
+      .at(-1)
+  const dropped = editsTo(to)
+    .filter((edit) => isDeleted || apply(edit) !== 'applied')
     .map(describe)
     .flatMap(({ path, value }) => (value === undefined ? [] : { path: path.slice(1), value }))
   return { value: merged.root(ROOT).value, dropped }
