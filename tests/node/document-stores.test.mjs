@@ -11,6 +11,7 @@ import { settle, warnings } from './stores.mjs'
 import { snippets } from './support.mjs'
 
 const recipes = await snippets('docs/stores.md')
+const { fromAtoms } = await entry('react')
 const { fromPinia, useShared } = await entry('vue')
 
 /** Runs the recipe that has this text with these imports, and returns its export. */
@@ -87,7 +88,7 @@ it('Jotai atoms merge and undo', async (t) => {
   const atoms = { items: jotai.atom([]), filter: jotai.atom('all') }
   const [mine, theirs] = [ann, bob].map((page) => {
     const store = jotai.createStore()
-    page.attach('todos', run('fromAtoms', jotai)(atoms, store))
+    page.attach('todos', fromAtoms(atoms, store))
     return store
   })
   await concurrently(ann, bob, () => {

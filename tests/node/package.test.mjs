@@ -89,7 +89,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
     it('exports exactly these names, through import and require', async () => {
       const pinned = {
         'conflux-wasm': ['conflux', 'default'],
-        'conflux-wasm/react': ['Avatars', 'Cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
+        'conflux-wasm/react': ['Avatars', 'Cursors', 'fromAtoms', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/vue': ['Avatars', 'Cursors', 'fromPinia', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/svelte': ['avatars', 'cursors', 'fromWritables', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/solid': ['avatars', 'cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],

@@ -250,12 +250,12 @@ const BEFORE_430E2C1 = [
   },
   {
     reason: 'a list has grown',
-    why: 'Vue and Svelte have adapters for stores, and source maps. Documents have an entry for development. The bindings use more of their frameworks.',
+    why: 'React, Vue and Svelte have adapters for stores, and source maps. Documents have an entry for development. The bindings use more of their frameworks.',
     patch: [
       [
         'node/package',
         'assert.deepEqual(JSON.parse(out), pinned)',
-        `for (const [entry, name] of [['vue', 'fromPinia'], ['svelte', 'fromWritables']])
+        `for (const [entry, name] of [['react', 'fromAtoms'], ['vue', 'fromPinia'], ['svelte', 'fromWritables']])
           pinned['conflux-wasm/' + entry] = [...pinned['conflux-wasm/' + entry], name].sort()
         assert.deepEqual(JSON.parse(out), pinned)`,
       ],

@@ -1,10 +1,13 @@
 // A document is typed from `initial`, in each framework and on the server.
+import { atom, getDefaultStore } from 'jotai'
+import { atomWithStorage } from 'jotai/utils'
 import { defineStore } from 'pinia'
 import { writable } from 'svelte/store'
 import { openFiles } from 'conflux-wasm/files'
 import {
   Avatars,
   Cursors,
+  fromAtoms,
   useDocument,
   usePending,
   useShared,
@@ -97,6 +100,17 @@ board.attach('todos', vue.fromPinia(useTodos()), ['items'])
 board.attach('list', svelte.fromWritables({ items: writable(['']) }), ['items'])
 // @ts-expect-error
 board.attach('list', svelte.fromWritables({ items: writable(['']) }), ['item'])
+const atoms = fromAtoms({ items: atom(['']), size: atomWithStorage('size', 1) }, getDefaultStore())
+atoms.getState() satisfies { items: string[]; size: number }
+// @ts-expect-error
+atoms.getState().size satisfies string
+board.attach('list', atoms, ['items'])
+// @ts-expect-error
+board.attach('list', atoms, ['item'])
+// @ts-expect-error: the atom is read-only.
+fromAtoms({ one: atom(() => 1) }, getDefaultStore())
+// @ts-expect-error
+fromAtoms({ items: atom(['']) })
 
 const options = {
   shared: board,

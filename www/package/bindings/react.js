@@ -50,5 +50,6 @@ const useSource = (node, source, selector, isEqual, without) => {
 
 export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } = hooksFor(useSource)
 export { Avatars, Cursors, useDocument, useShared, useSharedIds, useSharedItem } from './react-shared.js'
+export { fromAtoms } from './jotai.js'
 export { useView } from './react-view.js'
 export { withFirstView } from './bindings.js'

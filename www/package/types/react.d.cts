@@ -12,4 +12,5 @@ export declare const useShared: typeof api.useShared
 export declare const useDocument: typeof api.useDocument
 export declare const Cursors: typeof api.Cursors
 export declare const Avatars: typeof api.Avatars
+export declare const fromAtoms: typeof api.fromAtoms
 export declare const withFirstView: typeof api.withFirstView

@@ -1,5 +1,6 @@
 import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } from './index.js'
 import type {
+  AttachableStore,
   AvatarsOptions,
   CursorsOptions,
   IdOf,
@@ -173,6 +174,21 @@ export declare function useView<View = unknown, State = any>(
   node: StateSource<State> | null | undefined,
   select: (state: State, user: Viewer) => unknown,
 ): View | undefined
+
+/**
+ * Adapts writable Jotai atoms for `attach`: `board.attach('todos', fromAtoms({ items }, store))`. While it is
+ * attached, an `atomWithStorage` ignores its storage, so pass its saved data to the document's `load`.
+ * @param store the result of `getDefaultStore()`, or of `useStore()` under a `Provider`
+ */
+export declare function fromAtoms<
+  Atoms extends Record<
+    string,
+    { read: (...args: any[]) => unknown; write: (...args: any[]) => unknown }
+  >,
+>(
+  atoms: Atoms,
+  store: Record<'get' | 'set' | 'sub', (...args: any[]) => unknown>,
+): AttachableStore<{ [Key in keyof Atoms]: Awaited<ReturnType<Atoms[Key]['read']>> }>
 
 /**
  * For `useConflux` and `useProvisional`: shows a state that the server has rendered, until the node has

@@ -46,7 +46,7 @@ export class Attachment {
   /** @type {Record<string, AttachedKey>} */ #keys
   #original
   /**
-   * While Conflux calls `setState`, the states that the store has had.
+   * While Conflux calls `subscribe` or `setState`, the states that the store has had.
    * @type {Slices[] | undefined}
    */
   #states
@@ -70,17 +70,20 @@ export class Attachment {
     this.#document = document
     this.#name = name
     this.#store = store
+    // What a store loads when it gets a subscriber is no edit, so read its defaults after that.
+    this.#states = []
+    this.#unsubscribe = store.subscribe((/** @type {any[]} */ ...states) => {
+      // An earlier subscriber may have replaced the state already. Zustand passes the previous one.
+      if (this.#states) this.#states.push(...states, store.getState())
+      else this.share()
+    })
+    this.#states = undefined
     this.#original = pick(store.getState(), shared)
     this.#keys = map(this.#original, (value) => new AttachedKey(value))
     const value = own(document.options.initial, name) ?? {}
     document.addDefaults([{ path: [name], value }, ...defaultsOf(this.#original, [name])])
     document.attachments.set(name, this)
     document.listeners.add(this.#show)
-    this.#unsubscribe = store.subscribe((/** @type {any[]} */ ...states) => {
-      // An earlier subscriber may have replaced the state already. Zustand passes the previous one.
-      if (this.#states) this.#states.push(...states, store.getState())
-      else this.share()
-    })
     this.#show()
   }
 
