@@ -83,6 +83,11 @@ export class NodeHost {
     return this.unsettled + (this.uploads?.size ?? 0)
   }
 
+  /** Whether a perform that an earlier page has stored is pending. */
+  get hasStoredWork() {
+    return [...this.#context.tickets.performs.values()].some(({ isStored }) => isStored)
+  }
+
   /** Why the node is stopping, which the status does not say. */
   get ending() {
     const { closing, destroying, wasDeleted } = this.#context

@@ -1,13 +1,16 @@
 // Shows a state that a server has rendered, until the page's own node has a usable one. The node
-// never sees the rendered state, so it cannot store or send it.
+// never sees the rendered state, so it cannot store or send it. A document adopts the view, so that
+// the user can edit it: see shown-view.js.
 import { CONNECTING } from '../common/connecting.js'
 import { globalMap } from '../common/global-map.js'
 import { badArgument } from '../common/options.js'
-import { INTERNALS, internalsOf, isShared, nodeOf } from '../common/source.js'
+import { INTERNALS, internalsOf, isShared } from '../common/source.js'
+import { ShownView } from './shown-view.js'
 
 /** @import { FirstView } from '../types/index.js' */
 /** @import { Shared } from '../types/shared.js' */
 /** @import { AnyNode, Internals } from '../common/source.js' */
+/** @import { SharedDocument } from '../sync/document/shared-document.js' */
 
 /**
  * The nodes and documents that have shown their own state. They never return to a rendered one.
@@ -21,22 +24,19 @@ const live = /* @__PURE__ */ globalMap('liveSources')
  */
 const standIns = /* @__PURE__ */ globalMap('firstViews')
 
-/** @type {(source: AnyNode | Shared<any>, first: FirstView<unknown>) => boolean} */
-const hasBetterState = (source, { index }) => {
-  const { hasState, pending } = source.status()
-  const { phase, lastApplied = 0, reason } = nodeOf(source)?.status() ?? {}
+/** @type {(node: AnyNode, first: FirstView<unknown>) => boolean} */
+const hasBetterState = (node, { index }) => {
+  const { hasState, pending, phase, lastApplied, reason } = node.status()
   // After the Back button, the cached copy is often newer than the rendered state.
   const hasCaughtUp = phase !== 'forming' || lastApplied >= index
   const isOffline = reason !== null && reason !== CONNECTING
-  // The remaining edits of a running handler are still based on the rendered state.
-  const inHandler = internalsOf(source)?.document.link?.pendingInHandler ?? 0
-  return hasState && (hasCaughtUp || isOffline || pending > inHandler)
+  return hasState && (hasCaughtUp || isOffline || pending > 0)
 }
 
-/** @type {(source: AnyNode | Shared<any>, first: FirstView<unknown>) => boolean} */
-const isLive = (source, first) => {
-  if (!live.has(source) && hasBetterState(source, first)) live.set(source, true)
-  return live.has(source)
+/** @type {(node: AnyNode, first: FirstView<unknown>) => boolean} */
+const isLive = (node, first) => {
+  if (!live.has(node) && hasBetterState(node, first)) live.set(node, true)
+  return live.has(node)
 }
 
 /** @type {(node: AnyNode | undefined, first: FirstView<unknown>) => object} */
@@ -67,19 +67,35 @@ const ofNode = (node, first) => {
 /** @type {(shared: Shared<any>, first: FirstView<any>) => object} */
 const ofDocument = (shared, first) => {
   const internals = /** @type {Internals} */ (internalsOf(shared))
+  const document = /** @type {SharedDocument} */ (internals.document)
   const state = { ...internals.first.state, ...first.state }
-  const get = () => (isLive(shared, first) ? shared.get() : state)
+  /**
+   * Returns whether the view has ended. If not, the document may adopt it. A server's document must
+   * not, because it belongs to all requests.
+   */
+  const hasEnded = (adopts = Boolean(globalThis.document)) => {
+    if (live.has(shared)) return true
+    const { firstView, placeholder, link } = document
+    if (!firstView && (placeholder || link?.handover.isDue(first))) live.set(shared, true)
+    else if (adopts) (firstView ?? new ShownView(document)).add(first.state, first.index)
+    return live.has(shared)
+  }
+  const get = () => {
+    const isOwn = hasEnded() || globalThis.document || document.firstView
+    return isOwn ? (document.firstView?.beforeHandler ?? shared.get()) : state
+  }
+  hasEnded()
   return Object.assign(Object.create(shared), {
     [INTERNALS]: { ...internals, first: { ...internals.first, state }, rendered: first },
     get,
     getProvisionalState: get,
-    getState: () => (isLive(shared, first) ? shared.getState() : state),
-    /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
+    getState: () => (hasEnded() ? shared.getState() : state),
+    /** @type {(keyOrChanges: any, value?: any) => void} */
     set(keyOrChanges, value) {
-      // A pending edit ends the first view, but only after its handler. `end` switches to the live
-      // state at once.
-      const edited = { state, end: () => live.set(shared, true) }
-      internals.set(keyOrChanges, value, isLive(shared, first) ? undefined : edited)
+      hasEnded(Boolean(globalThis.document || internals.options.conflux))
+      const set = () => shared.set(keyOrChanges, value)
+      if (document.firstView) document.firstView.edit(set)
+      else set()
     },
   })
 }

@@ -4,20 +4,15 @@
 /** @import { ConfluxError, Node } from '../types/index.js' */
 /** @import { Shared, SharedOptions, SharedStatus } from '../types/shared.js' */
 /** @typedef {Node<any, any>} AnyNode */
-/** @typedef {{ state: object, end(): void }} EditedFirstView */
 /**
  * @typedef {object} Internals
  * @property {SharedOptions<any>} options
  * @property {{
  *   reject(error: ConfluxError, change: {}): void,
  *   isEditing?: boolean,
- *   link?: { pendingInHandler: number },
  * }} document The document, which all its handles share.
  * @property {{ state: object, status: SharedStatus }} first What a server renders.
  * @property {{ view?: unknown }} [rendered] The first view of `withFirstView`.
- * @property {(keyOrChanges: unknown, value: unknown, firstView?: EditedFirstView) => void} set Like
- *   the handle's `set`. With `firstView`, the edit is based on that server-rendered state instead
- *   of the document's.
  * @property {() => () => () => unknown} own Keeps a new handle from opening its document by itself.
  *   Returns a function that opens the document, and that in turn returns a function that releases
  *   it.

@@ -155,7 +155,10 @@ export declare function withFirstView<State>(
   node: Node<State, any> | null | undefined,
   first: FirstView<State>,
 ): StateSource<State>
-/** The same for `useShared`. */
+/**
+ * Makes a document show a state that the server has rendered, with the user's edits on it, until the
+ * document has caught up. Only those edits are sent.
+ */
 export declare function withFirstView<State, M extends Methods = any>(
   shared: Shared<State, M>,
   first: FirstView<Partial<State>>,

@@ -102,10 +102,6 @@ export const createHandle = (options, loadEngine) => {
     options,
     document,
     first: { state: options.initial ?? {}, status: FIRST_STATUS },
-    set(keyOrChanges, value, firstView) {
-      if (isOnServer) throw onServer()
-      document.edit((state) => changesOf(document, state, keyOrChanges, value), firstView)
-    },
     own() {
       opensItself = false
       return () => (isOnServer ? async () => {} : document.retain(handle))
@@ -147,7 +143,10 @@ export const createHandle = (options, loadEngine) => {
     },
     presence: document.presence,
     /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
-    set: (keyOrChanges, value) => internals.set(keyOrChanges, value),
+    set(keyOrChanges, value) {
+      if (isOnServer) throw onServer()
+      document.edit((state) => changesOf(document, state, keyOrChanges, value))
+    },
     subscribe(callback) {
       if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
       const listener = () => callback()

@@ -10,7 +10,7 @@ import { UNDO, withAppPaths } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
 import { differenceOf } from '../data/difference.js'
-import { getIn, isContainer } from '../data/values.js'
+import { getIn, isContainer, pick } from '../data/values.js'
 import { userOf } from '../node/document-methods.js'
 import { documentModel, storedDefaults } from '../node/document-model.js'
 import { OPTIONS, OWN_OPTIONS, optionWarnings } from '../node/document-warnings.js'
@@ -18,6 +18,7 @@ import { invertSync } from '../node/node-options.js'
 import { DevelopmentChecks } from './development-checks.js'
 import { DocumentLoad } from './document-load.js'
 import { FormSaves } from './form-saves.js'
+import { ViewHandover } from './view-handover.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { SharedOptions, SharedStatus } from '../../types/shared.js' */
@@ -144,12 +145,16 @@ export class DocumentLink {
         defaults: () => ({ doc: {} }),
         changed: (commits) =>
           this.#show(!this.#isRefreshing && (commits.length > 0 || this.#performs === 0)),
-        received: notify,
+        received: () => {
+          this.#endFirstView()
+          notify()
+        },
         rejected: (change, error) => this.#reject(change, error),
         warn: this.#warn,
       },
       false,
     )
+    this.handover = new ViewHandover(document, this.#connection)
     this.#readDefinition()
     /** @type {StoreOptions['undo']} */
     const undo = (node) =>
@@ -178,6 +183,7 @@ export class DocumentLink {
       // `read()` rejects with the error that explains the refusal. Listening for `error` instead
       // would silence the node's own warnings.
       if (phase === 'refused' && !this.#error) this.node.read().catch(stop)
+      this.#endFirstView()
       notify()
     })
     if (this.host) this.host.onUnsaved = this.#updatePending
@@ -210,11 +216,14 @@ export class DocumentLink {
   perform(call) {
     const { method, args, options } = call
     const how = options === null || typeof options !== 'object' ? { timeout: options } : options
-    const performing = this.node.perform(method, args, { optimistic: true, ...how })
+    const performing = this.handover.predicting(() =>
+      this.node.perform(method, args, { optimistic: true, ...how }),
+    )
     const settle = () => afterOthers(() => this.#performs--)
     this.#performs++
     performing.then(settle, settle)
     performing.then(call.resolve, (error) => {
+      this.#missInFirstView()
       this.refresh()
       call.isStored = this.host?.isStored(error)
       const [last, latest] = [this.#lastFailure, how.latest]
@@ -229,7 +238,19 @@ export class DocumentLink {
   refresh() {
     this.#isRefreshing = true
     this.#connection.diverge()
+    this.#endFirstView()
     this.#isRefreshing = false
+  }
+
+  /** Shows the node's state if that is due. It may equal the view, so no comparison would. */
+  #endFirstView() {
+    const view = this.#document.firstView
+    if (view && this.handover.isDue(view)) this.#show(!this.#isRefreshing)
+  }
+
+  /** A first view cannot take work back, as an undo or a failed perform does. */
+  #missInFirstView() {
+    if (this.#document.firstView) this.#document.firstView.isIncomplete = true
   }
 
   /** The committed state in the app's form: with defaults, and without bookkeeping. */
@@ -259,12 +280,12 @@ export class DocumentLink {
   }
 
   /** What the running handler adds to `pending`. Its edits may be folded into a pending change. */
-  get pendingInHandler() {
+  get #pendingInHandler() {
     return Number(this.#connection.hasUnsent && this.#unsaved === 0)
   }
 
   get #pending() {
-    return this.#unsaved + this.pendingInHandler + this.forms.waiting.length
+    return this.#unsaved + this.#pendingInHandler + this.forms.waiting.length
   }
 
   #updatePending = () => {
@@ -289,6 +310,8 @@ export class DocumentLink {
   /** @param {'undo' | 'redo'} direction */
   async reverse(direction) {
     if (this.#connection.isHeld) return
+    this.flush()
+    if (this.status()[direction === 'undo' ? 'canUndo' : 'canRedo']) this.#missInFirstView()
     const reversing = this.#connection.undo?.[direction]()
     this.refresh()
     await reversing?.catch((error) => {
@@ -358,10 +381,20 @@ export class DocumentLink {
     const [document, connection] = [this.#document, this.#connection]
     if (connection.closed || connection.isHeld) return
     if (document.placeholder && !this.node?.status().hasState) return
-    document.placeholder = undefined
-    const show = () => document.show(() => connection.take().doc)
+    const view = document.firstView
+    // Until a first view ends, the node provides only the keys that the server has not rendered.
+    const stays = view && !this.handover.isDue(view)
+    if (!stays) this.#endPlaceholder()
+    const kept = stays ? [...view.keys] : []
+    const show = () =>
+      document.show(() => ({ ...connection.take().doc, ...pick(document.state, kept) }))
     if (isRemote && this.checks) this.checks.watchReactions(show)
     else show()
+  }
+
+  #endPlaceholder() {
+    if (this.#document.firstView) this.handover.isDone = true
+    this.#document.placeholder = undefined
   }
 
   /**
@@ -393,7 +426,7 @@ export class DocumentLink {
     if (error.code !== 'REJECTED') error.message = withAppPaths(error.message)
     if (error.code === 'SYNC_CONFLICT' && dropped?.some(({ path }) => this.#isInDefault(path)))
       error.message += `. ${DIFFERENT_DEFAULTS}`
-    if (!this.#connection.closed) this.#document.placeholder = undefined
+    if (!this.#connection.closed) this.#endPlaceholder()
     this.#show(false)
     this.#document.reject(error, {
       ...change,

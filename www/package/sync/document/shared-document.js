@@ -18,7 +18,7 @@ import { EarlyWork } from './early-work.js'
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Presence } from '../../types/index.js' */
 /** @import { HeldGesture, RejectedChange, SharedOptions, SharedStatus } from '../../types/shared.js' */
-/** @import { EditedFirstView } from '../../common/source.js' */
+/** @import { ShownView } from '../../bindings/shown-view.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Attachment } from './attachment.js' */
@@ -102,10 +102,10 @@ export class SharedDocument {
    */
   initial = {}
   /**
-   * Set while `state` is a placeholder, which the page shows until the node has a state. The
-   * placeholder is either a server-rendered first view that the user has edited, or the last state
+   * Set while `state` is a placeholder, which the page shows until the node has a better state. The
+   * placeholder is either a server-rendered first view with the user's edits, or the last state
    * from before a component released the document.
-   * @type {'first view' | 'last state' | undefined}
+   * @type {ShownView | 'last state' | undefined}
    */
   placeholder
   /**
@@ -366,6 +366,7 @@ export class SharedDocument {
         if (request.isStored || request.isReplaced) return
         this.reject(error, { method, args: args ?? [] })
       })
+    if (this.firstView) this.firstView.isEdited = true
     if (this.link) this.link.perform(request)
     else if (this.#error || this.#phase === 'closed')
       request.reject(withApplied(this.#error ?? closed()))
@@ -398,25 +399,17 @@ export class SharedDocument {
   /**
    * @param {(state: Slices) => Slices} getChanges Returns the top-level keys that change, with
    *   their new values.
-   * @param {EditedFirstView} [firstView] Set if the user has edited a server-rendered first view.
-   *   Only the difference from that view is sent.
    */
-  edit(getChanges, firstView) {
+  edit(getChanges) {
     this.#prepare()
-    const shown = /** @type {Slices | undefined} */ (firstView?.state)
-    const changes = getChanges(shown ?? this.state)
-    const before = shown ?? this.state
+    const changes = getChanges(this.state)
+    const before = this.state
     this.link?.checks?.afterHandler()
     if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return
     if (this.#phase === 'closed') return this.reject(closed(), { dropped: defaultsOf(changes) })
-    // A handler's edits are sent as one difference. Send the earlier ones now, or that difference
-    // would include all the data of the first view.
-    if (firstView) this.link?.flush()
-    firstView?.end()
-    if (firstView) this.placeholder = 'first view'
+    this.firstView?.noteEdit(before)
     this.state = withDefaults({ ...before, ...changes }, this.defaults)
-    if (this.#held) this.#held.base = shown ?? this.#held.base
-    else this.#send(before, changes)
+    if (!this.#held) this.#send(before, changes)
     this.notify(true)
   }
 
@@ -473,6 +466,27 @@ export class SharedDocument {
    */
   collect() {
     for (const attachment of this.attachments.values()) call(() => attachment.share())
+  }
+
+  get firstView() {
+    return this.placeholder === 'last state' ? undefined : this.placeholder
+  }
+
+  /**
+   * Shows values of a first view, without sending them. Returns `false` if they would replace edits
+   * of a held gesture. It may run during a render, so the listeners are notified in a microtask.
+   * @type {(view: ShownView, values: Slices) => boolean}
+   */
+  showFirst(view, values) {
+    const held = this.#held
+    if (held && Object.keys(values).some((key) => held.base[key] !== this.state[key])) return false
+    if (held) held.base = { ...held.base, ...values }
+    // A handler's edits are sent as one difference, which must not include these values.
+    this.link?.flush()
+    this.placeholder = view
+    this.state = withDefaults({ ...this.state, ...values }, this.defaults)
+    queueMicrotask(() => this.notify())
+    return true
   }
 
   /** @param {() => Slices} take Returns the node's data. */

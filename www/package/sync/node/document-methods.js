@@ -150,6 +150,11 @@ const editsFor = (model, state, changes, seed) => {
 
 /** @type {(node: Judge, model: Model, name: string, run: (self: Judge) => any) => unknown} */
 const judgeMethod = (node, model, name, run) => {
+  if (node.optimistic)
+    model.onPredict?.((doc) => {
+      const json = toShared(new Converter(model.parts).toJson({ doc }).doc, model.parts[0].scope)
+      return run(thisFor(node, model, frozen({ doc: json })))
+    })
   const [stored, repair] = repairRoot(model, node.getProvisionalState())
   const state = complete(model, stored)
   const result = run(thisFor(node, model, state))

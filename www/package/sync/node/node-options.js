@@ -56,6 +56,8 @@ import { createJudge } from './judge.js'
  * @property {{ name: string, read(value: Slices): Slices }} [root] Set for a document. The app sees
  *   only the contents of the path `name`, which starts as an empty object. `read` adds the
  *   defaults.
+ * @property {(runOn: (state: Slices) => unknown) => void} [onPredict] Called when a page predicts a
+ *   document's method. `runOn` runs that call on another state, in the app's form.
  * @property {{
  *   admit(change: Action): Action,
  *   check(state: Slices, after: () => Slices): void,

@@ -1,0 +1,81 @@
+// A server-rendered state while a document shows it as its own. Every hook, edit and perform then
+// sees that state, with the user's work on it. sync/document/view-handover.js ends it.
+
+/** @import { Slices } from '../sync/data/values.js' */
+/** @import { SharedDocument } from '../sync/document/shared-document.js' */
+
+export class ShownView {
+  #document
+  /** The position in the room's log that the node must reach. */
+  index = -1
+  /**
+   * The top-level keys that the server has rendered. The others come from the node.
+   * @type {Set<string>}
+   */
+  keys = new Set()
+  /** The user has edited the view, or has called a method. */
+  isEdited = false
+  /** The page has done something that the view does not show. */
+  isIncomplete = false
+  /**
+   * If the first edit bypasses `withFirstView`, this is the state before it until its handler has
+   * ended. That handler's other edits may have been computed from rendered values.
+   * @type {Slices | undefined}
+   */
+  beforeHandler
+  /** True during `edit`. */
+  #isEditing = false
+
+  /** @param {SharedDocument} document */
+  constructor(document) {
+    this.#document = document
+  }
+
+  /**
+   * Shows the keys that are new, and newer values while the user has edited nothing. A layout and
+   * a page may each have read the room.
+   * @type {(state: Slices, index: number) => void}
+   */
+  add(state, index) {
+    const isNewer = index > this.index && !this.isEdited
+    const entries = Object.entries(state).filter(([key]) => isNewer || !this.keys.has(key))
+    if (!isNewer && entries.length === 0) return
+    if (!this.#replace(Object.fromEntries(entries))) return
+    for (const [key] of entries) this.keys.add(key)
+    this.index = Math.max(this.index, index)
+  }
+
+  /** @param {Slices} values */
+  #replace(values) {
+    this.isIncomplete ||= this.#document.status.pending > 0
+    return this.#document.showFirst(this, values)
+  }
+
+  /**
+   * Called by the document.
+   * @param {Slices} before
+   */
+  noteEdit(before) {
+    const isFirst = !this.isEdited
+    this.isEdited = true
+    if (!isFirst || this.#isEditing) return
+    this.beforeHandler = before
+    queueMicrotask(() => {
+      const hasLagged = this.beforeHandler && this.#document.firstView === this
+      this.beforeHandler = undefined
+      if (hasLagged) this.#document.showFirst(this, {})
+    })
+  }
+
+  /** @param {() => void} set Makes an edit through `withFirstView`. */
+  edit(set) {
+    if (this.beforeHandler) this.#replace(this.beforeHandler)
+    this.beforeHandler = undefined
+    this.#isEditing = true
+    try {
+      set()
+    } finally {
+      this.#isEditing = false
+    }
+  }
+}
