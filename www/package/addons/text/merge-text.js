@@ -2,6 +2,7 @@
 import { align, carryOver } from './align.js'
 import { rangesBetween } from './ranges.js'
 
+/** @import { Run } from './align.js' */
 /** @import { Range } from './ranges.js' */
 
 /**
@@ -11,10 +12,17 @@ import { rangesBetween } from './ranges.js'
  * @param {string} to The text that the author made of it.
  * @param {string} current
  * @param {Range[]} [edit] The ranges in which `to` differs from `from`, if the caller knows them.
- * @returns {{ text: string, ranges: Range[] }}
+ * @param {Run[]} [runs] How `current` differs from `from`, if the caller knows it.
+ * @returns {{ text: string, ranges: Range[], runs: Run[] }} `runs` compare `to` with the merged text.
  */
-export const mergeText = (from, to, current, edit = rangesBetween(from, to)) => {
-  let [runs, text] = [align(from, current), current]
+export const mergeText = (
+  from,
+  to,
+  current,
+  edit = rangesBetween(from, to),
+  runs = align(from, current),
+) => {
+  let text = current
   /** @type {Range[]} */
   const ranges = []
   for (const { at, end, length } of edit) {
@@ -25,5 +33,5 @@ export const mergeText = (from, to, current, edit = rangesBetween(from, to)) => 
       ranges.push({ at, end, length: insert.length })
     }
   }
-  return { text, ranges }
+  return { text, ranges, runs }
 }

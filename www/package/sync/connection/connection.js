@@ -5,6 +5,7 @@
 // - Between comparisons (scheduler.js), the store differs from the node's provisional state only by
 //   what it has sent, or will send at the end of the running handler.
 // - Every edit that is rolled back in the store is reported, as a rejection or with a warning.
+import { currentInput } from '../../addons/text/field-input.js'
 import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
 import { finish, jobs, resume } from '../../common/finishing.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
@@ -468,13 +469,20 @@ export class Connection {
    * @param {Dispatch['forms']} [forms]
    */
   edit(before, after, label, action, forms) {
+    const { writer } = this.#paths
+    const fields = writer instanceof MergeWriter ? writer.fields : undefined
+    // A form has merged its texts already.
+    const input = fields && !forms?.length ? currentInput() : undefined
     if (action) this.#paths.afterChanges(() => this.#slices.edit(before, after, action))
     this.#paths.edit({
       before: this.#converter.toJson(before),
       after: this.#converter.toJson(after, before),
       label,
       forms,
+      input,
     })
+    // This runs right after the change is sent, so the store's next edit starts from the merged text.
+    if (input) queueMicrotask(() => fields?.isStoreBehind && this.diverge())
   }
 
   /**

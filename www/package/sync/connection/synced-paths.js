@@ -165,6 +165,8 @@ export class SyncedPaths {
     // If a slice was injected since the last dispatch, the two have different parts, and cannot be
     // sent as one change.
     if (last && Object.keys(last.after).length !== Object.keys(before).length) this.flush()
+    // A script can dispatch several inputs at once, and each has its own base.
+    if (last?.input && dispatch.input && last.input.entry !== dispatch.input.entry) this.flush()
     if (!this.#batch) queueMicrotask(() => this.flush())
     this.#batch ??= { dispatches: [], later: [] }
     this.#batch.dispatches.push(dispatch)
@@ -216,12 +218,13 @@ export class SyncedPaths {
   /** @param {Dispatch[]} dispatches */
   #writeTogether(dispatches) {
     const states = dispatches.map(({ after }) => after)
+    const input = dispatches.filter((it) => it.input).at(-1)?.input
     const forms = dispatches.flatMap(({ forms }) => forms ?? [])
     const [after, between] = [states[states.length - 1], states.slice(0, -1)]
     // A character has up to three bytes.
     /** @type {Fits} */
     const fits = (edits) => JSON.stringify(edits).length <= this.#page.status().maxBytes / 3
-    const all = { ...dispatches[0], after, between, forms }
+    const all = { ...dispatches[0], after, between, forms, input }
     const sending = this.write(all, dispatches.length > 1 ? fits : undefined)
     for (const { onRollback } of forms) sending?.catch(onRollback)
     return sending

@@ -1,5 +1,6 @@
 // What the two formats of a change have in common: edits (merge/) and patches (patches/).
 
+/** @import { FieldInput } from '../../addons/text/field-input.js' */
 /** @import { Part } from './parts.js' */
 /** @import { Action, Slices } from './values.js' */
 /**
@@ -43,6 +44,7 @@
  * @property {boolean} [isImport] It adds data that a device has saved.
  * @property {{ onRollback(): void }[]} [forms] The forms that it saves. Such a change is never
  *   typing, and all of its edits that find no item are reported.
+ * @property {FieldInput} [input] The input of an ordinary field during which the store has changed.
  */
 /**
  * @typedef {{

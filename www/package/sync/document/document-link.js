@@ -1,4 +1,5 @@
 // Connects a document to the engine. A page loads this file, and all that it imports, on demand.
+import { afterEachInput } from '../../addons/text/field-input.js'
 import { isDevelopment } from '../../common/development.js'
 import { withApplied } from '../../common/errors.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
@@ -94,6 +95,7 @@ export class DocumentLink {
    */
   #failed = new WeakMap()
   #converter
+  /** @type {(() => void) | undefined} */ #stopCollecting
   /** @type {SharedStatus['error']} */ #error = null
   #isOutdated = false
   /** `pending` in the last result of `status`. */
@@ -194,6 +196,12 @@ export class DocumentLink {
     })
     this.host?.onAdmission(notify)
     this.#connection.undo?.subscribe(notify)
+    this.#collectInputs()
+  }
+
+  /** An attached store may notify only after a field's event, which is too late to merge its text. */
+  #collectInputs() {
+    this.#stopCollecting = afterEachInput(() => this.#document.collect())
   }
 
   /** Sends the edits so far, without waiting for the end of the handler. */
@@ -358,6 +366,7 @@ export class DocumentLink {
 
   close() {
     this.forms.close()
+    this.#stopCollecting?.()
     // The node may stay for a while, to finish its pending changes.
     if (this.node.presence.all().some(({ isOwn }) => isOwn)) this.node.presence.set(null)
     return this.#connection.close().then(() => this.saved.close())
@@ -373,7 +382,10 @@ export class DocumentLink {
    */
   reopen() {
     const credentials = credentialsOf(this.#document.options)
-    return credentials.every((it, i) => it === this.#credentials[i]) && this.#connection.reopen()
+    const isOpen =
+      credentials.every((it, i) => it === this.#credentials[i]) && this.#connection.reopen()
+    if (isOpen) this.#collectInputs()
+    return isOpen
   }
 
   /** @param {boolean} isRemote Whether a load or another user has caused the update. */

@@ -9,6 +9,7 @@ import { META, getIn, isContainer, isSameKind, own, pick } from '../data/values.
 import { compareParts } from './compare.js'
 import { needsInferredHint } from './conflicts.js'
 import { Draft } from './draft.js'
+import { FieldWriter } from './field-writer.js'
 import { fingerprint, keySource } from './identity.js'
 import { LongValues } from './long-values.js'
 import { judgeEdits } from './merge-judge.js'
@@ -19,7 +20,7 @@ import { joinRuns } from './runs.js'
 import { suggestRule } from './suggestions.js'
 import { editOfCurrent, typingIn } from './text-edits.js'
 import { hasTexts } from './text-history.js'
-import { foldedEdit, newEdit, withTextEdits } from './text-writer.js'
+import { foldedEdit, withTextEdits } from './text-writer.js'
 import { UnsavedWork } from './unsaved-work.js'
 
 /** @import { Dropped, Freshness, Link, Writer, Written } from '../data/change.js' */
@@ -135,6 +136,11 @@ export class MergeWriter {
    * @type {Input | undefined}
    */
   input
+  /**
+   * Set if some rule has the kind `text`.
+   * @type {FieldWriter | undefined}
+   */
+  fields
   /** @type {UnsavedWork | undefined} */
   unsaved
 
@@ -148,6 +154,7 @@ export class MergeWriter {
     const { parts, merge = {} } = (this.#model = model)
     this.#warn = isDevelopment() ? warn : undefined
     if (model.root) this.unsaved = new UnsavedWork(this.#longValues, () => this.#draft)
+    if (hasTexts(merge)) this.fields = new FieldWriter()
     this.#parts = parts
     this.#rules = merge
     this.#draft = new Draft({ [META]: { merge: { paths: [], rules: merge, ids: {} } } }, parts)
@@ -159,6 +166,7 @@ export class MergeWriter {
 
   /** @type {(state: Slices, shown: Slices) => void} */
   show(state, shown) {
+    this.fields?.noteUpdate(this.#draft)
     this.#newest = this.#predicted
     this.#draft = new Draft(state, this.#parts)
     this.#bases = { ...state[META].merge.bases }
@@ -226,15 +234,17 @@ export class MergeWriter {
 
   /** @type {Writer['write']} */
   write(parts, dispatch, { unwritten, fits, isGesture, ...link }) {
-    const { before, after, between, isImport, forms } = dispatch
+    const { before, after, between, isImport, forms, input } = dispatch
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
-    /** @type {(edits: Edit[], draft: Draft, describe: Describe) => Edit[]} */
+    /** @type {(edits: Edit[], draft: Draft, describe?: Describe) => Edit[]} */
     const merging = (edits, draft, describe) =>
-      hasTexts(this.#rules) ? withTextEdits(edits, draft, link, describe) : edits
+      this.fields && describe ? withTextEdits(edits, draft, link, describe) : edits
     const compared = this.#compare(parts, before, after, { between, isImport })
-    const edits = merging(compared, this.#draft, newEdit(this.input))
+    const [describe, noteSent] = this.fields?.describer(input, this.input, link.committed) ?? []
+    const edits = merging(compared, this.#draft, describe)
     if (fits && !fits(joinRuns(edits))) return undefined
+    noteSent?.()
     for (const { name } of changed) this.#shown[name] = after[name]
     if (edits.length === 0) return { names: [], fields: {} }
 

@@ -14,7 +14,10 @@ import { historyOf } from './text-history.js'
 /** @import { Slices } from '../data/values.js' */
 /** @import { Cell } from './cell.js' */
 /** @import { Edit, PackedEdit } from './operations.js' */
-/** @typedef {(cell: Cell, to: string) => { id: string, ranges: Range[] }} Describe */
+/**
+ * @typedef {(cell: Cell, to: string) => { id: string, text: string, ranges: Range[] }} Describe
+ *   The edit for a text's new value. `text` differs from `to` if that was made from an old version.
+ */
 /**
  * @typedef {{ from: string, to: string, ranges: Range[] }} Input What a bound field knows of an
  *   edit. Two strings alone do not tell which of two equal characters is new.
@@ -30,7 +33,7 @@ export const baselineAt = (cell, committed) => {
 export const newEdit = (input) => (cell, to) => {
   const from = cell.value ?? ''
   const isKnown = input && input.from === from && input.to === to
-  return { id: newId(), ranges: isKnown ? input.ranges : rangesBetween(from, to) }
+  return { id: newId(), text: to, ranges: isKnown ? input.ranges : rangesBetween(from, to) }
 }
 
 /**
@@ -45,6 +48,7 @@ export const foldedEdit = (earlier, result) => (cell, to) => {
   const first = textEditsIn(earlier).find(({ path }) => nameOf(path) === name)
   return {
     id: first?.id ?? newId(),
+    text: to,
     ranges: rangesOf(runsFrom(next, { revision, seen: [] }, text)),
   }
 }
@@ -58,15 +62,16 @@ export const withTextEdits = (edits, draft, link, describe) => {
   // Offline, others may edit more than the history keeps, and the judge then needs the author's
   // text. A character has up to three bytes, and each pending edit may have a copy.
   let room = isConnected ? 0 : (link.maxBytes ?? 0) / 4 / 3
-  return edits.map((edit) => {
+  return edits.flatMap((edit) => {
     const cell = edit.op === 'set' && draft.find(edit.path)
     if (!cell || !setsText(edit, cell)) return edit
     const [from, baseline] = [cell.value ?? '', baselineAt(cell, committed)]
-    const { id, ranges } = describe(cell, edit.value)
-    const [steps, expects] = [stepsOf(from, edit.value, ranges), fingerprint(from)]
+    const { id, text, ranges } = describe(cell, edit.value)
+    if (text === cell.value) return []
+    const [steps, expects] = [stepsOf(from, text, ranges), fingerprint(from)]
     // The steps also contain the deleted text. If they are too large, send a guarded `set`, because
     // the new value alone may still fit.
-    if (jsonBytes(steps) > maxBytes * 0.7) return { ...edit, expects }
+    if (jsonBytes(steps) > maxBytes * 0.7) return { ...edit, value: text, expects }
     room -= from.length * (baseline.seen.length + 1)
     return {
       op: 'text',
@@ -77,7 +82,7 @@ export const withTextEdits = (edits, draft, link, describe) => {
       expects,
       // An app may set the same value whenever a page opens. `unless` keeps that text from being
       // inserted twice.
-      ...(freshness === 'early' && { unless: fingerprint(edit.value) }),
+      ...(freshness === 'early' && { unless: fingerprint(text) }),
       ...(room > 0 && { base: from }),
     }
   })
