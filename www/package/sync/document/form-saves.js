@@ -23,6 +23,8 @@ import { checkIds, completed, mergeForm } from './form-values.js'
  * @property {any} from
  * @property {any} to
  * @property {{ path: string[], value: unknown }} dropped What the app gets back if it is not sent.
+ * @property {(getChanges: (state: Slices) => Slices) => void} set The `set` of the app's handle,
+ *   which may be the result of `withFirstView`.
  */
 /**
  * @typedef {{ path: Id[], from: any, to: any, found?: Found }} Saved `found` is what the document
@@ -84,7 +86,7 @@ export class FormSaves {
     // The engine knows of a move only once it is sent.
     if (!findValue(this.#document.state, form.path, this.#scope)) this.#connection.flush()
     try {
-      this.#document.edit((state) => this.#changesOf(form, state))
+      form.set((state) => this.#changesOf(form, state))
     } catch (/** @type {any} */ error) {
       error.message = withAppPaths(error.message)
       this.#document.reject(error, { dropped: [form.dropped] })
