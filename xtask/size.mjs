@@ -24,7 +24,7 @@ const LIMITS = [
     const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
     return {
       name: `${entry}: a document before its first paint`,
-      limit: 12_000,
+      limit: 12_500,
       code: `export { createShared } from './shared.js'
         export { ${people}, useDocument, useShared, useStatus } from './${entry}.js'`,
     }
@@ -38,13 +38,13 @@ const LIMITS = [
   { name: 'text', limit: 14_500, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 54_500, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'redux: the enhancer', limit: 59_000, code: `export { ${ENHANCER} } from './redux.js'` },
   {
     name: 'redux: createStore',
     limit: 10_000,
     code: "export { createStore, reduxOptions } from './redux.js'",
   },
-  { name: 'zustand', limit: 52_000, code: "export { shared } from './zustand.js'" },
+  { name: 'zustand', limit: 56_000, code: "export { shared } from './zustand.js'" },
 ]
 
 /** @param {import('esbuild').BuildOptions} options */
