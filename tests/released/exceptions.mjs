@@ -250,12 +250,12 @@ const BEFORE_430E2C1 = [
   },
   {
     reason: 'a list has grown',
-    why: 'React, Vue and Svelte have adapters for stores, and source maps. Documents have an entry for development. The bindings use more of their frameworks.',
+    why: 'React, Vue and Svelte have adapters for stores, and source maps. There is `saveChanges`. Documents have an entry for development. The bindings use more of their frameworks.',
     patch: [
       [
         'node/package',
         'assert.deepEqual(JSON.parse(out), pinned)',
-        `for (const [entry, name] of [['react', 'fromAtoms'], ['vue', 'fromPinia'], ['svelte', 'fromWritables']])
+        `for (const [entry, name] of [['react', 'fromAtoms'], ['shared', 'saveChanges'], ['vue', 'fromPinia'], ['svelte', 'fromWritables']])
           pinned['conflux-wasm/' + entry] = [...pinned['conflux-wasm/' + entry], name].sort()
         assert.deepEqual(JSON.parse(out), pinned)`,
       ],
@@ -329,6 +329,19 @@ export const EXCEPTIONS = {
     DROPPED_WITH_ANY_CODE,
     SINCE_4DCC88E,
     outsideTheGate('browser/conformance-1', 'browser/conformance-2'),
+    {
+      reason: 'a list has grown',
+      why: 'There are the functions `fromAtoms` and `saveChanges`.',
+      patch: [
+        [
+          'node/package',
+          'assert.deepEqual(JSON.parse(out), pinned)',
+          `for (const [entry, name] of [['react', 'fromAtoms'], ['shared', 'saveChanges']])
+            pinned['conflux-wasm/' + entry] = [...pinned['conflux-wasm/' + entry], name].sort()
+          assert.deepEqual(JSON.parse(out), pinned)`,
+        ],
+      ],
+    },
     {
       reason: 'internals',
       why: 'They need builds of still earlier releases. `older-releases` runs their current versions.',
