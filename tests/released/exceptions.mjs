@@ -256,7 +256,7 @@ const BEFORE_430E2C1 = [
         'node/package',
         'assert.deepEqual(JSON.parse(out), pinned)',
         `for (const [entry, name] of [['react', 'fromAtoms'], ['shared', 'saveChanges'], ['vue', 'fromPinia'], ['svelte', 'fromWritables']])
-          pinned['conflux-wasm/' + entry] = [...pinned['conflux-wasm/' + entry], name].sort()
+          if (pinned['conflux-wasm/' + entry]) pinned['conflux-wasm/' + entry] = [...pinned['conflux-wasm/' + entry], name].sort()
         assert.deepEqual(JSON.parse(out), pinned)`,
       ],
       [
