@@ -132,6 +132,21 @@ describe('a save', () => {
     assert.equal(shown(bob).note, 'Pay by Monday')
   })
 
+  it('keeps both replacements of a word or phrase whole', async (t) => {
+    const { ann, bob, sync } = await openBoard(t)
+    for (const [note, anns, bobs, both] of [
+      ['月曜日', '火曜日', '金曜日', '金曜日火曜日'],
+      ['วันจันทร์', 'วันอังคาร', 'วันศุกร์', 'วันศุกร์อังคาร'],
+      ['a red car', 'a big blue van', 'a green bus', 'a green busbig blue van'],
+    ]) {
+      edit(ann, { note: anns })
+      await sync()
+      saveChanges(bob, PATH, { from: { note }, to: { note: bobs } })
+      assert.equal(shown(bob).note, both)
+      await sync()
+    }
+  })
+
   it('handles dates, sets, maps and local properties', async (t) => {
     const { ann, bob, sync } = await openBoard(t, {
       merge: { ...rulesAt('*.*'), '*.*.tags': { kind: 'set' }, '*.*.paid': { kind: 'map' } },

@@ -1,9 +1,29 @@
 // The three-way merge of a text: repeats an edit of an old version in the current one.
-import { align, carryOver } from './align.js'
+import { carryOver } from './align.js'
 import { rangesBetween } from './ranges.js'
 
 /** @import { Run } from './align.js' */
 /** @import { Range } from './ranges.js' */
+
+/**
+ * Compares two texts like the page that has made the edit. A finer comparison would find characters
+ * of a replaced word in its replacement, and another edit of that word would then delete them.
+ * @type {(from: string, to: string) => Run[]}
+ */
+const runsBetween = (from, to) => {
+  /** @type {Run[]} */
+  const runs = []
+  let position = 0
+  for (const { at, end, length } of rangesBetween(from, to)) {
+    runs.push(
+      { length: at - position, side: 'both' },
+      { length: end - at, side: 'from' },
+      { length, side: 'to' },
+    )
+    position = at + length
+  }
+  return [...runs, { length: to.length - position, side: 'both' }]
+}
 
 /**
  * Returns the merged text, and the ranges in which it differs from `current`. It deletes only
@@ -20,7 +40,7 @@ export const mergeText = (
   to,
   current,
   edit = rangesBetween(from, to),
-  runs = align(from, current),
+  runs = runsBetween(from, current),
 ) => {
   let text = current
   /** @type {Range[]} */
