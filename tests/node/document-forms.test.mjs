@@ -124,6 +124,15 @@ describe('a save', () => {
     assert.deepEqual([ann.get().rows, bob.rejected], [rows, []])
   })
 
+  it('reports a removal that a positional list cannot make', async (t) => {
+    const { ann, bob, sync } = await openBoard(t, { merge: { row: { kind: 'positional' } } })
+    ann.set('row', ['a', 'b', 'Ann'])
+    await sync()
+    saveChanges(bob, 'row', { from: ['a', 'b'], to: ['b'] })
+    await sync()
+    assert.deepEqual(bob.rejected, [['SYNC_CONFLICT', [{ path: ['row', '1'], value: undefined }]]])
+  })
+
   it('makes a correction once that somebody else has made too', async (t) => {
     const { ann, bob, sync, opened } = await openBoard(t)
     edit(ann, { note: 'Pay by Monday' })

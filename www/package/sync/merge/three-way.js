@@ -54,9 +54,12 @@ export const mergeValues = ({ from, to, current, isDeleted }, scope) => {
     fitPadding(rebase(edit, seen, merged), merged)
       .map((fitted) => editor.apply(fitted))
       .at(-1)
-  const dropped = editsTo(to)
-    .filter((edit) => isDeleted || apply(edit) !== 'applied')
-    .map(describe)
-    .flatMap(({ path, value }) => (value === undefined ? [] : { path: path.slice(1), value }))
+  const dropped = editsTo(to).flatMap((edit) => {
+    const outcome = isDeleted ? 'removed' : apply(edit)
+    const { path, value } = describe(edit)
+    // Nothing is lost if the target of a removal or a move is gone.
+    const isLost = outcome === 'removed' ? value !== undefined : outcome !== 'applied'
+    return isLost ? { path: path.slice(1), value } : []
+  })
   return { value: merged.root(ROOT).value, dropped }
 }
