@@ -364,6 +364,21 @@ describe('before the page has the stored state, a save', () => {
     assert.deepEqual([shown(ann), page.status().pending, page.rejected], [BOTH, 0, []])
   })
 
+  it('also waits if the page has edited the value next to a default', async (t) => {
+    const { ann, create, sync } = await openBoard(t, {
+      initial: { todo: [], page: { note: '', zoom: 1 } },
+      merge: rulesAt('page'),
+    })
+    ann.set('page', { note: 'Pay by Friday', zoom: 1 })
+    await sync()
+    const page = create()
+    page.set('page', (it) => ({ ...it, zoom: 2 }))
+    saveChanges(page, 'page.note', { from: 'Pay by Friday', to: 'Pay Friday!' })
+    await page.settled()
+    await sync()
+    assert.deepEqual(ann.get().page, { note: 'Pay Friday!', zoom: 2 })
+  })
+
   it('shows at once in a first view, and in what the page has created offline', async (t) => {
     const { ann, create, sync, opened } = await openBoard(t)
     const page = create()

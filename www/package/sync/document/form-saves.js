@@ -112,7 +112,7 @@ export class FormSaves {
     const last = this.#saved.findLast((it) => isSame([it.path, it.from], [path, form.from]))
     const from = last ? last.to : form.from
     const found = findValue(state, path, this.#scope) ?? this.#findMoved(state, form)
-    if (this.#needsStoredState(state, found, from)) {
+    if (this.#needsStoredState(found, from)) {
       this.waiting.push(form)
       return {}
     }
@@ -143,13 +143,13 @@ export class FormSaves {
   /**
    * Until a page has the stored state, it shows defaults. A form that has opened with other data,
    * such as a restored draft, must not take that for a deletion.
-   * @type {(state: Slices, found: Found | undefined, from: unknown) => boolean}
+   * @type {(found: Found | undefined, from: unknown) => boolean}
    */
-  #needsStoredState(state, found, from) {
+  #needsStoredState(found, from) {
     if (this.#connection.freshness !== 'early') return false
     if (!found) return true
-    const [key] = found.keys
-    return state[key] === this.#document.initial[key] && !shows(found.value, from)
+    const initial = findValue(this.#document.initial, found.ids, this.#scope)
+    return isSame(found.value, initial?.value) && !shows(found.value, from)
   }
 
   /**
