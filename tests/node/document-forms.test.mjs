@@ -250,6 +250,32 @@ describe('another save of the same form', () => {
     assert.deepEqual([shown(ann), bob.rejected], [BOTH, ['REJECTED']])
   })
 
+  it('writes a rejected save again, although a later one was accepted', async (t) => {
+    const validate = (_, __, ___, next) => next.todo.every(({ amount }) => amount > 0)
+    const { ann, bob, sync, opened } = await openBoard(t, { validate })
+    const save = (to) => saveChanges(bob, PATH, { from: opened, to })
+    const corrected = { ...BOBS, likes: 3 }
+    await concurrently(ann, bob, async () => {
+      save({ ...BOBS, amount: 0 })
+      await ann.settled()
+      save(corrected)
+    })
+    assert.deepEqual(shown(ann), { ...card('a'), amount: 7, likes: 2 })
+    save(corrected)
+    await sync()
+    assert.deepEqual([shown(ann), bob.rejected], [{ ...card('a'), ...corrected }, ['REJECTED']])
+  })
+
+  it('writes to an item that was missing from its object, and is back', async (t) => {
+    const { ann, bob, sync, opened } = await openBoard(t)
+    for (const byId of [{}, { a: { ...opened, name: 'Gas' } }]) {
+      ann.set('byId', byId)
+      await sync()
+      saveChanges(bob, ['byId', 'a'], { from: opened, to: { amount: 7 } })
+    }
+    assert.deepEqual(bob.get().byId.a, { ...opened, name: 'Gas', amount: 7 })
+  })
+
   it('is not confused with a new form that opens with the same values', async (t) => {
     const { ann, bob, sync, opened } = await openBoard(t)
     saveChanges(bob, PATH, { from: opened, to: BOBS })

@@ -226,7 +226,11 @@ export class SyncedPaths {
     const fits = (edits) => JSON.stringify(edits).length <= this.#page.status().maxBytes / 3
     const all = { ...dispatches[0], after, between, forms, input }
     const sending = this.write(all, dispatches.length > 1 ? fits : undefined)
-    for (const { onRollback } of forms) sending?.catch(onRollback)
+    for (const { onSettled } of forms)
+      sending?.then(
+        () => onSettled(true),
+        () => onSettled(false),
+      )
     return sending
   }
 

@@ -42,8 +42,8 @@
  * @property {string} label
  * @property {Slices[]} [between] The intermediate states, if it stands for several dispatches.
  * @property {boolean} [isImport] It adds data that a device has saved.
- * @property {{ onRollback(): void }[]} [forms] The forms that it saves. Such a change is never
- *   typing, and all of its edits that find no item are reported.
+ * @property {{ onSettled(isApplied: boolean): void }[]} [forms] The forms that it saves. Such a
+ *   change is never typing, and all of its edits that find no item are reported.
  * @property {FieldInput} [input] The input of an ordinary field during which the store has changed.
  */
 /**

@@ -9,6 +9,7 @@ import { withAppPaths } from '../data/change.js'
 import { enter } from '../data/scope.js'
 import { isPlain, pick } from '../data/values.js'
 import { isSame } from './attached-key.js'
+import { FormHistory } from './form-history.js'
 import { checkIds, completed, mergeForm } from './form-values.js'
 
 /** @import { Connection } from '../connection/connection.js' */
@@ -26,13 +27,9 @@ import { checkIds, completed, mergeForm } from './form-values.js'
  * @property {(getChanges: (state: Slices) => Slices) => void} set The `set` of the app's handle,
  *   which may be the result of `withFirstView`.
  */
-/**
- * @typedef {{ path: Id[], from: any, to: any, found?: Found }} Saved `found` is what the document
- *   had at the path when it was last checked.
- */
 
-/** How many saves a page remembers. */
-const MAX_SAVED = 1000
+/** How many forms a page remembers. */
+const MAX_FORMS = 1000
 
 /**
  * Whether a value of the document is what a form has. The form may lack some of its properties.
@@ -46,10 +43,10 @@ export class FormSaves {
   #connection
   #scope
   /**
-   * Oldest first. A form's earlier saves stay, because its last one may be rolled back.
-   * @type {Saved[]}
+   * In the order of their last saves.
+   * @type {FormHistory[]}
    */
-  #saved = []
+  #histories = []
   /**
    * The saves that need the stored state, while the page does not have it.
    * @type {Form[]}
@@ -96,10 +93,10 @@ export class FormSaves {
 
   #update = () => {
     const { state } = this.#document
-    this.#saved = this.#saved.filter((saved) => {
-      const previous = saved.found
-      const found = (saved.found = findValue(state, saved.path, this.#scope, previous))
-      return !found || found.value === previous?.value || !shows(found.value, saved.from)
+    this.#histories = this.#histories.filter((history) => {
+      const previous = history.found
+      const found = (history.found = findValue(state, history.path, this.#scope, previous))
+      return !found || found.value === previous?.value || !shows(found.value, history.from)
     })
     if (this.saving || this.waiting.length === 0) return
     for (const form of this.waiting.splice(0)) this.save(form)
@@ -109,8 +106,10 @@ export class FormSaves {
   /** @type {(form: Form, state: Slices) => Slices} */
   #changesOf(form, state) {
     const { path } = form
-    const last = this.#saved.findLast((it) => isSame([it.path, it.from], [path, form.from]))
-    const from = last ? last.to : form.from
+    const history =
+      this.#histories.findLast((it) => isSame([it.path, it.from], [path, form.from])) ??
+      new FormHistory(path, form.from)
+    const from = history.written
     const found = findValue(state, path, this.#scope) ?? this.#findMoved(state, form)
     if (this.#needsStoredState(found, from)) {
       this.waiting.push(form)
@@ -121,20 +120,22 @@ export class FormSaves {
     const to = completed(form.to, from)
     if (isSame(from, to)) return {}
     const scope = (found?.ids ?? path).reduce(enter, this.#scope)
-    const { value, dropped } = mergeForm({ from, to }, found, scope)
+    const { value, dropped, isDeleted } = mergeForm({ from, to }, found, scope)
     const prefix = ['doc', ...(found?.ids ?? path).map(String)]
     this.#connection.report(
       'set',
       dropped.map((entry) => ({ ...entry, path: [...prefix, ...entry.path] })),
     )
-    if (!found) return {}
+    if (!found || isDeleted) return {}
 
-    /** @type {Saved} */
-    const saved = { path, from: form.from, to, found }
-    const onRollback = () => void (this.#saved = this.#saved.filter((other) => other !== saved))
-    this.#saved = [...this.#saved, saved].slice(-MAX_SAVED)
-    if (value === found.value) return {}
-    this.saving = [{ onRollback }]
+    history.found = found
+    this.#histories = [...this.#histories.filter((it) => it !== history), history].slice(-MAX_FORMS)
+    const onSettled = history.add(to, scope)
+    if (value === found.value) {
+      onSettled(true)
+      return {}
+    }
+    this.saving = [{ onSettled }]
     const next = withValue(state, found.keys, value)
     const keys = Object.keys({ ...state, ...next }).filter((key) => next[key] !== state[key])
     return pick(next, keys)
@@ -181,7 +182,7 @@ export class FormSaves {
 
   close() {
     this.#document.listeners.delete(this.#update)
-    this.#saved = []
+    this.#histories = []
     this.drop(fail('CLOSED', 'the document is closed'))
   }
 }

@@ -68,9 +68,9 @@ const withLocalChanges = (merged, from, to, scope) => {
 /**
  * The document's next value, which keeps the objects that do not change. Throws `NOT_JSON`.
  * @param {{ from: unknown, to: unknown }} form
- * @param {Found | undefined} found Absent if the value's item has been deleted.
+ * @param {{ value: unknown } | undefined} found Absent if the value's item has been deleted.
  * @param {Scope} scope
- * @returns {{ value: unknown, dropped: Dropped[] }}
+ * @returns {{ value: unknown, dropped: Dropped[], isDeleted: boolean }}
  */
 export const mergeForm = (form, found, scope) => {
   const converter = new Converter([{ name: 'value', path: [], scope, isSynced: true }])
@@ -82,5 +82,9 @@ export const mergeForm = (form, found, scope) => {
   const pass = { cache: new WeakMap(), rechecks: 0, isOrdered: false, freezes }
   const kept = reconcile(json[2], merged.value, scope, pass)
   const { value } = converter.fromJson({ value: kept }, { value: found?.value })
-  return { value: withLocalChanges(value, form.from, form.to, scope), dropped: merged.dropped }
+  return {
+    value: withLocalChanges(value, form.from, form.to, scope),
+    dropped: merged.dropped,
+    isDeleted,
+  }
 }
