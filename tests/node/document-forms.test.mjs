@@ -291,6 +291,35 @@ describe('another save of the same form', () => {
   })
 })
 
+describe('a save during a held gesture', () => {
+  it('is written again after the gesture was canceled or rejected', async (t) => {
+    const validate = (_, __, ___, next) => next.todo.every(({ amount }) => amount > 0)
+    const { ann, bob, sync, opened } = await openBoard(t, { validate })
+    edit(ann, ANNS)
+    await sync()
+    for (const finish of [(end) => end.cancel(), (end) => end()]) {
+      const end = bob.gesture({ hold: true })
+      saveChanges(bob, PATH, { from: opened, to: { ...BOBS, amount: 0 } })
+      finish(end)
+      await sync()
+    }
+    saveChanges(bob, PATH, { from: opened, to: BOBS })
+    await sync()
+    assert.deepEqual([shown(ann), bob.rejected], [BOTH, ['REJECTED']])
+  })
+
+  it('is handed back if its item was deleted meanwhile', async (t) => {
+    const { ann, bob, sync, opened } = await openBoard(t)
+    const end = bob.gesture({ hold: true })
+    remove(ann)
+    await ann.settled()
+    saveChanges(bob, PATH, { from: opened, to: { amount: 7 } })
+    end()
+    await sync()
+    assert.deepEqual(bob.rejected, [['SYNC_CONFLICT', [{ path: [...PATH, 'amount'], value: 7 }]]])
+  })
+})
+
 describe('an item that has moved', () => {
   it('is found after any number of moves, and by the path of a property', async (t) => {
     const { ann, bob, sync, opened } = await openBoard(t)

@@ -211,7 +211,8 @@ export class DocumentLink {
 
   /** @type {(before: Slices, after: Slices) => void} */
   edit(before, after) {
-    this.#connection.edit({ doc: before }, { doc: after }, 'set', undefined, this.forms.saving)
+    const forms = this.forms.unsent.splice(0)
+    this.#connection.edit({ doc: before }, { doc: after }, 'set', undefined, forms)
     // The edits may turn out to need no change.
     queueMicrotask(this.#updatePending)
     this.checks?.edit(before, after)
@@ -342,6 +343,8 @@ export class DocumentLink {
   resume() {
     clearTimeout(this.#holdTimer)
     this.#holdTimer = undefined
+    // The gesture was canceled, or else `edit` would have taken its saves.
+    for (const { onSettled } of this.forms.unsent.splice(0)) onSettled(false)
     this.#connection.resume()
     this.refresh()
   }

@@ -53,10 +53,11 @@ export class FormSaves {
    */
   waiting = []
   /**
-   * Set while a save edits the document.
-   * @type {Dispatch['forms']}
+   * The saves that are in the document's state, but that its link has not taken yet. During a held
+   * gesture, they stay until it ends.
+   * @type {NonNullable<Dispatch['forms']>}
    */
-  saving
+  unsent = []
 
   /**
    * @param {SharedDocument} document
@@ -88,7 +89,6 @@ export class FormSaves {
       error.message = withAppPaths(error.message)
       this.#document.reject(error, { dropped: [form.dropped] })
     }
-    this.saving = undefined
   }
 
   #update = () => {
@@ -98,7 +98,7 @@ export class FormSaves {
       const found = (history.found = findValue(state, history.path, this.#scope, previous))
       return !found || found.value === previous?.value || !shows(found.value, history.from)
     })
-    if (this.saving || this.waiting.length === 0) return
+    if (this.waiting.length === 0) return
     for (const form of this.waiting.splice(0)) this.save(form)
     this.#document.notify()
   }
@@ -135,7 +135,7 @@ export class FormSaves {
       onSettled(true)
       return {}
     }
-    this.saving = [{ onSettled }]
+    this.unsent.push({ onSettled })
     const next = withValue(state, found.keys, value)
     const keys = Object.keys({ ...state, ...next }).filter((key) => next[key] !== state[key])
     return pick(next, keys)
