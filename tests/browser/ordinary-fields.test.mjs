@@ -199,6 +199,22 @@ describe('a field that is never rendered again', () => {
     await assertText('Our Plan')
   })
 
+  it('merges offline, with what Bob wrote before and during the outage', async () => {
+    await open('Plan')
+    await bobSets('Our Plan')
+    await run('() => ann.board.node.simulate({ isolated: true })')
+    await run("() => bob.set('Our big Plan')")
+    await keyboard.type('s for x')
+    await keyboard.press('Backspace')
+    await keyboard.type('May')
+    assert.deepEqual(await run('() => [ann.get(), bob.get()]'), [
+      'Our Plans for May',
+      'Our big Plan',
+    ])
+    await run('() => ann.board.node.simulate({ isolated: false })')
+    await assertText('Our big Plans for May')
+  })
+
   it('merges a text with CRLF, and normalizes it as without Bob', async () => {
     await open('a\r\nb', { tag: 'textarea' })
     await bobSets('1a\r\nb')
