@@ -124,6 +124,26 @@ describe('a save', () => {
     assert.deepEqual([ann.get().rows, bob.rejected], [rows, []])
   })
 
+  it('creates a value that its form has shown as empty, also after an undo', async (t) => {
+    const { ann, bob, sync } = await openBoard(t)
+    edit(ann, { note: undefined, likes: undefined })
+    await sync()
+    const before = bob.get()
+    for (const [path, from, to, created] of [
+      [[...PATH, 'note'], '', 'Pay', { note: 'Pay' }],
+      [[...PATH, 'note'], '', 'Pay', { note: 'Pay' }],
+      [[...PATH, 'likes'], 0, 1, { likes: 1 }],
+      [PATH, { note: null }, { note: 'Pay' }, { note: 'Pay' }],
+      [PATH, { note: null }, { note: 'Pay' }, { note: 'Pay' }],
+    ]) {
+      saveChanges(bob, path, { from, to })
+      await sync()
+      assert.deepEqual([shown(ann), bob.rejected], [{ ...before.todo[0], ...created }, []])
+      await bob.undo()
+      assert.deepEqual(bob.get(), before)
+    }
+  })
+
   it('reports a removal that a positional list cannot make', async (t) => {
     const { ann, bob, sync } = await openBoard(t, { merge: { row: { kind: 'positional' } } })
     ann.set('row', ['a', 'b', 'Ann'])

@@ -32,11 +32,19 @@ import { checkIds, completed, mergeForm } from './form-values.js'
 const MAX_FORMS = 1000
 
 /**
+ * A form shows a missing value as an empty one, such as `''` or `null`.
+ * @type {(value: unknown, ofForm: unknown) => boolean}
+ */
+const fieldShows = (value, ofForm) => (value === undefined ? !ofForm : isSame(value, ofForm))
+
+/**
  * Whether a value of the document is what a form has. The form may lack some of its properties.
  * @type {(value: any, ofForm: any) => boolean}
  */
 const shows = (value, ofForm) =>
-  isSame(isPlain(value) && isPlain(ofForm) ? pick(value, Object.keys(ofForm)) : value, ofForm)
+  isPlain(value) && isPlain(ofForm)
+    ? Object.keys(ofForm).every((key) => fieldShows(value[key], ofForm[key]))
+    : fieldShows(value, ofForm)
 
 export class FormSaves {
   #document

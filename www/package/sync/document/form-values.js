@@ -76,7 +76,8 @@ export const mergeForm = (form, found, scope) => {
   const converter = new Converter([{ name: 'value', path: [], scope, isSynced: true }])
   const json = [form.from, form.to, found?.value].map((value) => converter.toJson({ value }).value)
   const [from, to, current] = json.map((it) => (it === undefined ? it : toShared(it, scope)))
-  const isDeleted = !found || (current === undefined && (from ?? null) !== null)
+  // An empty `from`, such as `''`, stands for a value that has never existed.
+  const isDeleted = !found || (current === undefined && Boolean(from))
   const merged = mergeValues({ from, to, current, isDeleted }, scope)
   const freezes = isContainer(json[2]) && Object.isFrozen(json[2])
   const pass = { cache: new WeakMap(), rechecks: 0, isOrdered: false, freezes }
