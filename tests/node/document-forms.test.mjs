@@ -525,6 +525,7 @@ describe('bad input', () => {
       [[bob, ['todo', undefined], values], /a path such as/],
       [[bob, PATH, BOBS], /`from` and `to`/],
       [[bob, PATH, { from: live, to: BOBS }], /a live item/],
+      [[bob, PATH, { from: { ...live }, to: BOBS }], /a live item/],
     ])
       assert.throws(() => saveChanges(...args), { code: 'INVALID_ARGUMENT', message })
   })

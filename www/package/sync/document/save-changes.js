@@ -2,11 +2,21 @@
 import { badArgument, invalidArgument } from '../../common/options.js'
 import { internalsOf } from '../../common/source.js'
 import { isId } from '../data/scope.js'
-import { isPlain } from '../data/values.js'
+import { isContainer, isPlain } from '../data/values.js'
 import { DATA, toData } from '../data/without-proxies.js'
 
 /** @import * as api from '../../types/shared.js' */
 /** @import { SharedDocument } from './shared-document.js' */
+
+/**
+ * Whether a value follows the document. The shallow copy of such a value still has live parts.
+ * @type {(value: any, above?: unknown[]) => boolean}
+ */
+const isLive = (value, above = []) =>
+  Boolean(value?.[DATA]) ||
+  (isContainer(value) &&
+    !above.includes(value) &&
+    Object.values(value).some((part) => isLive(part, [...above, value])))
 
 /** @type {typeof api.saveChanges} */
 export const saveChanges = (shared, path, values) => {
@@ -17,9 +27,9 @@ export const saveChanges = (shared, path, values) => {
     throw badArgument('saveChanges', "a key, or a path such as ['cards', id]", path)
   if (!isPlain(values) || !('from' in values && 'to' in values))
     throw badArgument('saveChanges', 'an object with `from` and `to`', values)
-  if (Object(values.from)[DATA])
+  if (isLive(values.from))
     throw invalidArgument(
-      'saveChanges() got a live item of `useShared` as `from`, which has the changes of other users too: pass the value that `get()` had when the form opened',
+      'saveChanges() got a live item of `useShared` in `from`, which has the changes of other users too: pass the value that `get()` had when the form opened',
     )
   // Like any edit, this reopens a released document, and throws during server rendering.
   shared.set({})
