@@ -296,6 +296,19 @@ describe('another save of the same form', () => {
     assert.deepEqual(bob.get().byId.a, { ...opened, name: 'Gas', amount: 7 })
   })
 
+  it('may have the last saved values as its `from`, and return to earlier ones', async (t) => {
+    const { ann, bob, sync, opened } = await openBoard(t)
+    edit(ann, { name: ANNS.name })
+    await sync()
+    let from = opened
+    for (const amount of [7, opened.amount, 7]) {
+      const to = { ...from, amount }
+      saveChanges(bob, PATH, { from, to })
+      assert.equal(shown(bob).amount, amount)
+      from = to
+    }
+  })
+
   it('is not confused with a new form that opens with the same values', async (t) => {
     const { ann, bob, sync, opened } = await openBoard(t)
     saveChanges(bob, PATH, { from: opened, to: BOBS })

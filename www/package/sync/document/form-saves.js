@@ -2,7 +2,8 @@
 // That is `from`, or else what the same form has saved last, so a repeated save changes nothing.
 //
 // A form is recognized by its path and its `from`. Once the document shows that value again, a new
-// form may open with it, so the old one is forgotten.
+// form may open with it, so the old one is forgotten. That also happens when another form saves that
+// value, because an app may pass each saved value as the next `from`.
 import { fail } from '../../common/errors.js'
 import { findValue, withValue } from '../data/app-path.js'
 import { withAppPaths } from '../data/change.js'
@@ -137,7 +138,10 @@ export class FormSaves {
     if (!found || isDeleted) return {}
 
     history.found = found
-    this.#histories = [...this.#histories.filter((it) => it !== history), history].slice(-MAX_FORMS)
+    const others = this.#histories.filter(
+      (it) => it !== history && !(isSame(it.path, path) && isSame(it.from, to)),
+    )
+    this.#histories = [...others, history].slice(-MAX_FORMS)
     const onSettled = history.add(to, scope)
     if (value === found.value) {
       onSettled(true)
