@@ -91,6 +91,13 @@ describe('a save', () => {
     assert.deepEqual(bob.get().payer, { id: 2 })
   })
 
+  it('keeps a record whose id the form has turned into a string', async (t) => {
+    const { bob } = await openBoard(t)
+    bob.set('done', [card(1)])
+    saveChanges(bob, ['done', 1], { from: card(1), to: { id: '1', amount: 7 } })
+    assert.deepEqual(bob.get().done, [{ ...card(1), amount: 7 }])
+  })
+
   it('takes the path of a text, of a list, or of the whole document', async (t) => {
     const { ann, bob, sync, opened } = await openBoard(t)
     const state = bob.get()

@@ -126,9 +126,9 @@ export class FormSaves {
     }
     if (found) checkIds(state, found, this.#scope)
 
-    const to = completed(form.to, from)
-    if (isSame(from, to)) return {}
     const scope = (found?.ids ?? path).reduce(enter, this.#scope)
+    const to = completed(form.to, from, scope)
+    if (isSame(from, to)) return {}
     const { value, dropped, isDeleted } = mergeForm({ from, to }, found, scope)
     const prefix = ['doc', ...(found?.ids ?? path).map(String)]
     this.#connection.report(

@@ -3,7 +3,7 @@
 import { invalidArgument } from '../../common/options.js'
 import { reconcile } from '../connection/reconcile.js'
 import { Converter } from '../data/converter.js'
-import { enter, idOf, isLocal, kindOf, toShared } from '../data/scope.js'
+import { enter, idName, idOf, isId, isLocal, kindOf, toShared } from '../data/scope.js'
 import { isContainer, isPlain, isSameKind, own } from '../data/values.js'
 import { mergeValues } from '../merge/three-way.js'
 import { isSame } from './attached-key.js'
@@ -14,12 +14,16 @@ import { isSame } from './attached-key.js'
 
 /**
  * Adds the properties for which a form has no field, unless it has chosen another record.
- * @type {(to: any, from: any) => any}
+ * @type {(to: any, from: any, scope: Scope) => any}
  */
-export const completed = (to, from) =>
-  isPlain(to) && isPlain(from) && (to.id ?? from.id) === (from.id ?? to.id)
-    ? { ...from, ...to }
-    : to
+export const completed = (to, from, scope) => {
+  if (!isPlain(to) || !isPlain(from)) return to
+  const name = idName(scope)
+  const id = from[name]
+  if (!isId(id)) return { ...from, ...to }
+  // A hidden field turns a number into a string.
+  return `${to[name] ?? id}` === `${id}` ? { ...from, ...to, [name]: id } : to
+}
 
 /**
  * Throws if a path names an item by its index, because another item may have that index by now.
