@@ -375,6 +375,18 @@ describe('an item that has moved', () => {
     assert.deepEqual([ann.get(), bob.rejected], [{ todo: [card('b')], doing: [], done }, []])
   })
 
+  it('is found if the move has cleared a property, and for a new property', async (t) => {
+    const { ann, bob, sync, opened } = await openBoard(t)
+    move(ann, 'todo', 'done')
+    edit(ann, { likes: undefined }, 'done')
+    await sync()
+    saveChanges(bob, PATH, { from: opened, to: { amount: 7 } })
+    saveChanges(bob, [...PATH, 'owner'], { from: '', to: 'Bob' })
+    await sync()
+    const { amount, owner } = shown(ann, 'done')
+    assert.deepEqual([amount, owner, bob.rejected], [7, 'Bob', []])
+  })
+
   it('is found in the handler that has moved it, and gets a save only once', async (t) => {
     const { ann, bob, sync, opened } = await openBoard(t)
     move(bob, 'todo', 'done')
@@ -421,6 +433,20 @@ describe('a deleted item stays deleted, and the user gets the values back', () =
     })
     await bob.settled()
     assert.deepEqual([bob.get().todo, bob.rejected], [[card('b')], [['SYNC_CONFLICT', dropped]]])
+  })
+
+  it('and can save them again if the deletion is undone', async (t) => {
+    const { ann, bob, sync, opened } = await openBoard(t)
+    edit(ann, { name: ANNS.name })
+    await sync()
+    await concurrently(ann, bob, () => {
+      remove(ann)
+      saveChanges(bob, PATH, { from: opened, to })
+    })
+    await ann.undo()
+    await sync()
+    saveChanges(bob, PATH, { from: opened, to })
+    assert.deepEqual(shown(bob), { ...card('a'), ...to, name: ANNS.name })
   })
 
   it('in an object by id, and inside the form', async (t) => {

@@ -73,6 +73,9 @@ const settleOnce = (pending, committed) => {
   settle?.(committed)
 }
 
+/** @param {any} committed */
+const isAllDropped = (committed) => committed?.dropped?.length >= committed?.edits?.length
+
 export class SyncedPaths {
   #parts
   #outbox
@@ -228,7 +231,7 @@ export class SyncedPaths {
     const sending = this.write(all, dispatches.length > 1 ? fits : undefined)
     for (const { onSettled } of forms)
       sending?.then(
-        () => onSettled(true),
+        (committed) => onSettled(!isAllDropped(committed)),
         () => onSettled(false),
       )
     return sending

@@ -47,6 +47,16 @@ const shows = (value, ofForm) =>
     ? Object.keys(ofForm).every((key) => fieldShows(value[key], ofForm[key]))
     : fieldShows(value, ofForm)
 
+/**
+ * Whether a value has most of a form's properties. Another type of item may have the same id.
+ * @type {(value: unknown, ofForm: unknown) => boolean}
+ */
+const isAlike = (value, ofForm) => {
+  if (!isPlain(ofForm)) return value !== undefined || !ofForm
+  const keys = Object.keys(ofForm).filter((key) => key !== 'id')
+  return keys.filter((key) => key in Object(value)).length >= keys.length * (2 / 3)
+}
+
 export class FormSaves {
   #document
   #connection
@@ -170,13 +180,10 @@ export class FormSaves {
    * @type {(state: Slices, form: Form) => Found | undefined}
    */
   #findMoved(state, { path, from }) {
-    /** @param {any} value Another type of item may have the same id. */
-    const isAlike = (value) =>
-      isPlain(from) ? Object.keys(from).every((key) => key in Object(value)) : value !== undefined
     for (let end = path.length; end > 1; end--) {
       const candidates = this.#connection.pathsOfMoved(path[end - 1]).flatMap((item) => {
         const found = findValue(state, [...item, ...path.slice(end)], this.#scope)
-        return found && isAlike(found.value) ? [found] : []
+        return found && isAlike(found.value, from) ? [found] : []
       })
       if (candidates.length === 1) return candidates[0]
     }
