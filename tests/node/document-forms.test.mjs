@@ -558,6 +558,18 @@ describe('an attached store', () => {
       await sync()
       assert.deepEqual([ann.get().app.cards, bob.rejected], [[BOTH], []])
     })
+
+  it('makes one undo step with a save, although it notifies later', async (t) => {
+    const { bob, sync } = await openBoard(t)
+    const store = defineStore('app', { state: () => ({ cards: [card('a')] }) })(createPinia())
+    bob.attach('app', fromPinia(store))
+    saveChanges(bob, ['app', 'cards', 'a'], { from: card('a'), to: { amount: 7 } })
+    store.cards.push(card('b'))
+    await sync()
+    assert.equal(bob.getState().app.cards.length, 2)
+    await bob.undo()
+    assert.deepEqual(bob.get().app.cards, [card('a')])
+  })
 })
 
 describe('bad input', () => {

@@ -211,6 +211,8 @@ export class DocumentLink {
 
   /** @type {(before: Slices, after: Slices) => void} */
   edit(before, after) {
+    // An attached store may notify after the handler's change is sent, which would split its step.
+    if (!this.#connection.hasUnsent) queueMicrotask(() => this.#document.collect())
     const forms = this.forms.unsent.splice(0)
     this.#connection.edit({ doc: before }, { doc: after }, 'set', undefined, forms)
     // The edits may turn out to need no change.
