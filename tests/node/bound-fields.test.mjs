@@ -49,12 +49,11 @@ describe('a missing item', () => {
     assert.deepEqual([bob.get().cells, bob.rejected, warned], [{ A3: { text: 'oh hi!' } }, [], []])
   })
 
-  it('that two users create is handed back to the second', async (t) => {
+  it('that two users create gets the input of both', async (t) => {
     const { ann, bob } = await open(t, { cells: {} })
     const fields = [ann, bob].map((it) => fieldAt(it, ['cells', 'a', 'text'], createCell(it, 'a')))
     await concurrently(ann, bob, () => [fields[0].paste('ann'), fields[1].paste('bob')])
-    const dropped = [{ path: ['cells', 'a'], value: { text: 'bob' } }]
-    assert.deepEqual([fields[1].value, bob.rejected], ['ann', [['SYNC_CONFLICT', dropped]]])
+    assert.deepEqual([fields[1].value, bob.rejected], ['bobann', []])
   })
 
   it('is created in a Redux store, also again after an empty text has removed it', async (t) => {

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
 import { createStore } from 'zustand/vanilla'
 import { release } from '../releases.mjs'
-import { concurrently, createShared, entry, openDocuments } from './documents.mjs'
+import { concurrently, createShared, entry, openDocuments, pausesOf } from './documents.mjs'
 import { generator } from './random-edits.mjs'
 import { edit, inDevelopment, openRoom, race, settle, warnings } from './stores.mjs'
 import { imported as conflux, startRelay } from './support.mjs'
@@ -259,6 +259,73 @@ describe('a field for a missing cell', () => {
       assert.deepEqual([`${mine}`, `${other}`, bob.rejected, warned], ['oh hi!|', 'yo|', [], []])
     })
   }
+})
+
+describe('typing that creates its item', () => {
+  const TEXT = { kind: 'text' }
+  const setCells = (page, change) => page.set('cells', change)
+  // The rules, the text's path, a function that stores it, and one that reads it.
+  const shapes = {
+    'a cell': [TEXTS, ['rows', 1, 1], undefined, ({ rows }) => rows[1]?.[1]],
+    'an object in a cell': [
+      { ...GRID, 'rows.*.*.text': TEXT },
+      ['rows', 1, 1, 'text'],
+      (page, text) => fill(page, 1, 1, { text }),
+      ({ rows }) => rows[1]?.[1]?.text,
+    ],
+    'an object by key': [
+      { 'cells.*.text': TEXT },
+      ['cells', 'B2', 'text'],
+      (page, text) => setCells(page, (cells) => ({ ...cells, B2: { text } })),
+      ({ cells }) => cells?.B2?.text,
+    ],
+    'an item with a fixed id': [
+      { 'cells.*.text': TEXT },
+      ['cells', 'B2', 'text'],
+      (page, text) => setCells(page, () => [{ id: 'B2', text }]),
+      ({ cells }) => cells?.[0]?.text,
+    ],
+  }
+  for (const [name, [merge, path, store, read]] of Object.entries(shapes)) {
+    const bind = (page) => fieldAt(page, path, store && ((text) => store(page, text)))
+
+    it(`keeps the input of two users in ${name}`, async (t) => {
+      const { ann, bob } = await open(t, merge)
+      await concurrently(ann, bob, () => [bind(ann).type('123'), bind(bob).type('456')])
+      await bob.settled()
+      assert.match(read(ann.get()), /^(123456|456123)$/)
+      assert.deepEqual([bob.get(), ann.rejected, bob.rejected], [ann.get(), [], []])
+      await bob.undo()
+      await settle(bob, ann)
+      assert.deepEqual([read(ann.get()), bob.rejected], ['123', []])
+    })
+
+    it(`is one undo step in ${name}`, async (t) => {
+      pausesOf(t)
+      const { ann } = await open(t, merge)
+      const field = bind(ann)
+      for (const key of '250') {
+        field.type(key)
+        await ann.settled()
+      }
+      await ann.undo()
+      assert.deepEqual([read(ann.get()), ann.status().canUndo], [undefined, false])
+      await ann.redo()
+      assert.deepEqual([read(ann.get()), ann.rejected], ['250', []])
+    })
+  }
+
+  it('is undone although another user has appended a cell', async (t) => {
+    pausesOf(t)
+    const { ann, bob } = await open(t, TEXTS)
+    fieldAt(ann, ['rows', 0, 1]).type('250')
+    await settle(ann, bob)
+    fill(bob, 0, 2, 'Bob')
+    await bob.settled()
+    await ann.undo()
+    await settle(ann, bob)
+    assert.deepEqual([bob.get().rows, ann.rejected], [[['top', '', 'Bob']], []])
+  })
 })
 
 const FIRST = Number(process.env.CONFLUX_SEED ?? 1)

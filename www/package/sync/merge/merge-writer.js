@@ -20,7 +20,7 @@ import { joinRuns } from './runs.js'
 import { suggestRule } from './suggestions.js'
 import { editOfCurrent, typingIn } from './text-edits.js'
 import { hasTexts } from './text-history.js'
-import { foldedEdit, withTextEdits } from './text-writer.js'
+import { editOfText, foldedEdit, withTextEdits } from './text-writer.js'
 import { UnsavedWork } from './unsaved-work.js'
 
 /** @import { Dropped, Freshness, Link, Writer, Written } from '../data/change.js' */
@@ -32,7 +32,7 @@ import { UnsavedWork } from './unsaved-work.js'
 /** @import { Context } from './compare.js' */
 /** @import { Change } from './merge-state.js' */
 /** @import { Edit, PackedEdit, SetEdit } from './operations.js' */
-/** @import { Describe, Input } from './text-writer.js' */
+/** @import { Input } from './text-writer.js' */
 /** @typedef {{ edits: PackedEdit[], state: Slices }} Applied A change, and the state before it. */
 
 /**
@@ -237,12 +237,13 @@ export class MergeWriter {
     const { before, after, between, isImport, forms, input } = dispatch
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
-    /** @type {(edits: Edit[], draft: Draft, describe?: Describe) => Edit[]} */
-    const merging = (edits, draft, describe) =>
-      this.fields && describe ? withTextEdits(edits, draft, link, describe) : edits
     const compared = this.#compare(parts, before, after, { between, isImport })
     const [describe, noteSent] = this.fields?.describer(input, this.input, link.committed) ?? []
-    const edits = merging(compared, this.#draft, describe)
+    const typed = this.input?.to ?? input?.value
+    const isTyped = typed ? (/** @type {Cell} */ cell) => cell.value === typed : undefined
+    const edits = describe
+      ? withTextEdits(compared, this.#draft, link, describe, isTyped)
+      : compared
     if (fits && !fits(joinRuns(edits))) return undefined
     noteSent?.()
     for (const { name } of changed) this.#shown[name] = after[name]
@@ -257,7 +258,7 @@ export class MergeWriter {
     const fold = (earlier, maxBytes) => {
       if (!previous || !isEqual(previous.edits, earlier.edits)) return undefined
       const draft = new Draft(previous.state, this.#parts)
-      const both = merging(this.#editsFrom(draft), draft, foldedEdit(previous.edits, this.#draft))
+      const both = this.#foldedEdits(draft, previous.edits, link)
       if (both.some((it) => it.op === 'text' && it.steps.length > MAX_FOLDED_STEPS))
         return undefined
       // The earlier change's padding is no padding once the value after it is gone.
@@ -276,12 +277,18 @@ export class MergeWriter {
    * The edits that turn an earlier draft into the current one. They depend only on the result, so a
    * long gesture needs no more of them than a short one.
    * @param {Draft} draft
+   * @param {PackedEdit[]} earlier The edits that have been sent from that draft.
+   * @param {Link} link
    */
-  #editsFrom(draft) {
+  #foldedEdits(draft, earlier, link) {
     const parts = this.#parts.filter(({ isSynced }) => isSynced)
     const [before, after] = [draft, this.#draft].map(({ state }) => readParts(parts, state))
     const context = { draft, newKey: this.#newKey, stepwise: () => this.#draft }
-    return compareParts(parts, before, after, context)
+    const edits = compareParts(parts, before, after, context)
+    if (!this.fields) return edits
+    /** @param {Cell} cell */
+    const isTyped = (cell) => editOfText(earlier, cell) !== undefined
+    return withTextEdits(edits, draft, link, foldedEdit(earlier, this.#draft), isTyped)
   }
 
   /**

@@ -4,6 +4,7 @@ import { rangesBack, stepsOf } from '../../addons/text/ranges.js'
 import { kindOf } from '../data/scope.js'
 import { fingerprint, nameOf } from './identity.js'
 import { canBeText, historyOf } from './text-history.js'
+import { createsPath } from './typed-items.js'
 
 /** @import { TextHistory } from '../../addons/text/spans.js' */
 /** @import { Cell } from './cell.js' */
@@ -28,7 +29,7 @@ export const textEditsIn = (edits = []) => edits.filter((edit) => edit.op === 't
 
 /**
  * If a change is typing, returns an id for the texts that it edits. Besides text edits, typing may
- * only set scalars, such as `updatedAt`.
+ * only set scalars, such as `updatedAt`, and create the items of those texts.
  * @type {(edits: PackedEdit[]) => string | undefined}
  */
 export const typingIn = (edits) => {
@@ -36,7 +37,12 @@ export const typingIn = (edits) => {
   /** @param {PackedEdit} edit */
   const isScalar = (edit) =>
     edit.op === 'set' && !['object', 'undefined'].includes(typeof edit.value)
-  const isTyping = texts.length > 0 && edits.every((edit) => edit.op === 'text' || isScalar(edit))
+  const isTyping =
+    texts.length > 0 &&
+    edits.every(
+      (edit) =>
+        edit.op === 'text' || isScalar(edit) || texts.some(({ path }) => createsPath(edit, path)),
+    )
   return isTyping ? fingerprint(texts.map(({ path }) => nameOf(path))) : undefined
 }
 

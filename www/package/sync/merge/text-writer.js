@@ -7,13 +7,15 @@ import { Draft } from './draft.js'
 import { fingerprint, nameOf } from './identity.js'
 import { setsText, textEditsIn } from './text-edits.js'
 import { historyOf } from './text-history.js'
+import { splitTyping } from './typed-items.js'
 
 /** @import { Range } from '../../addons/text/ranges.js' */
 /** @import { Baseline } from '../../addons/text/spans.js' */
 /** @import { Link } from '../data/change.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Cell } from './cell.js' */
-/** @import { Edit, PackedEdit } from './operations.js' */
+/** @import { Edit, PackedEdit, SetEdit } from './operations.js' */
+/** @import { TextEdit } from './text-history.js' */
 /**
  * @typedef {(cell: Cell, to: string) => { id: string, text: string, ranges: Range[] }} Describe
  *   The edit for a text's new value. `text` differs from `to` if that was made from an old version.
@@ -36,6 +38,12 @@ export const newEdit = (input) => (cell, to) => {
   return { id: newId(), text: to, ranges: isKnown ? input.ranges : rangesBetween(from, to) }
 }
 
+/** @type {(edits: PackedEdit[], cell: Cell) => TextEdit | undefined} */
+export const editOfText = (edits, cell) => {
+  const name = nameOf(cell.path)
+  return textEditsIn(edits).find(({ path }) => nameOf(path) === name)
+}
+
 /**
  * Describes the text edit of a folded change. The ranges come from the history in `result`. The
  * edit keeps the id of the earlier edit, because a bound field knows it by that id.
@@ -44,10 +52,8 @@ export const newEdit = (input) => (cell, to) => {
 export const foldedEdit = (earlier, result) => (cell, to) => {
   const [{ revision, text }, next] = [historyOf(cell), historyOf(result.find(cell.path))]
   if (next.text !== to) return newEdit()(cell, to)
-  const name = nameOf(cell.path)
-  const first = textEditsIn(earlier).find(({ path }) => nameOf(path) === name)
   return {
-    id: first?.id ?? newId(),
+    id: editOfText(earlier, cell)?.id ?? newId(),
     text: to,
     ranges: rangesOf(runsFrom(next, { revision, seen: [] }, text)),
   }
@@ -55,16 +61,20 @@ export const foldedEdit = (earlier, result) => (cell, to) => {
 
 /**
  * Replaces each `set` of a text among the edits that are about to be applied to a draft.
- * @type {(edits: Edit[], draft: Draft, link: Link, describe: Describe) => Edit[]}
+ * @param {Edit[]} edits
+ * @param {Draft} draft
+ * @param {Link} link
+ * @param {Describe} describe
+ * @param {(cell: Cell) => boolean} [isTyped] Whether the user has typed a text of a new item.
+ * @returns {Edit[]}
  */
-export const withTextEdits = (edits, draft, link, describe) => {
+export const withTextEdits = (edits, draft, link, describe, isTyped) => {
   const { committed, freshness, isConnected, maxBytes = Infinity } = link
   // Offline, others may edit more than the history keeps, and the judge then needs the author's
   // text. A character has up to three bytes, and each pending edit may have a copy.
   let room = isConnected ? 0 : (link.maxBytes ?? 0) / 4 / 3
-  return edits.flatMap((edit) => {
-    const cell = edit.op === 'set' && draft.find(edit.path)
-    if (!cell || !setsText(edit, cell)) return edit
+  /** @type {(edit: SetEdit, cell: Cell) => Edit | Edit[]} */
+  const asTextEdit = (edit, cell) => {
     const [from, baseline] = [cell.value ?? '', baselineAt(cell, committed)]
     const { id, text, ranges } = describe(cell, edit.value)
     if (text === cell.value) return []
@@ -85,5 +95,15 @@ export const withTextEdits = (edits, draft, link, describe) => {
       ...(freshness === 'early' && { unless: fingerprint(text) }),
       ...(room > 0 && { base: from }),
     }
+  }
+  return edits.flatMap((edit) => {
+    const cell = edit.op === 'set' && draft.find(edit.path)
+    if (cell && setsText(edit, cell)) return asTextEdit(edit, cell)
+    if (!isTyped) return edit
+    const [creation, typed] = splitTyping(edit, draft, isTyped)
+    const texts = typed.flatMap(({ cell, text }) =>
+      asTextEdit({ op: 'set', path: cell.path, value: text }, cell),
+    )
+    return [creation, ...texts]
   })
 }
