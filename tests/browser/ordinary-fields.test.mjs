@@ -339,6 +339,17 @@ describe('a field that is never rendered again', () => {
       assert.equal(await run('() => bob.board.get().copy'), 'Plans')
     })
 
+    it('once after a rejection, because it still has the rejected input', async () => {
+      await open('Item ')
+      await keyboard.type('#')
+      await assertText('Item ')
+      await keyboard.type('1')
+      await assertText('Item #1')
+      await bobSets('An Item #1')
+      await keyboard.type('2')
+      await assertText('An Item #12')
+    })
+
     it('if it opens empty', async () => {
       await run('connect', 'document', '')
       await bobSets('Old name')

@@ -33,7 +33,8 @@ const controlsOf = (controls) => ({
 export const stores = {
   document(options, text) {
     const rules = { text: { kind: 'text' }, copy: { kind: 'text' }, 'cell.text': { kind: 'text' } }
-    const opened = openDocument({ merge: rules, ...options }, { text, copy: 'Other' })
+    const validate = (_, __, ___, next) => !next.text.endsWith('#')
+    const opened = openDocument({ merge: rules, validate, ...options }, { text, copy: 'Other' })
     const { board } = opened
     return {
       ...opened,

@@ -469,8 +469,7 @@ export class Connection {
    * @param {Dispatch['forms']} [forms]
    */
   edit(before, after, label, action, forms) {
-    const { writer } = this.#paths
-    const fields = writer instanceof MergeWriter ? writer.fields : undefined
+    const fields = this.#fields
     // A form has merged its texts already.
     const input = fields && !forms?.length ? currentInput() : undefined
     if (action) this.#paths.afterChanges(() => this.#slices.edit(before, after, action))
@@ -528,6 +527,11 @@ export class Connection {
     return paths.filter((path) => `${path.at(-1)}` === `${id}`)
   }
 
+  get #fields() {
+    const { writer } = this.#paths
+    return writer instanceof MergeWriter ? writer.fields : undefined
+  }
+
   get #committed() {
     return /** @type {Slices | undefined} */ (hostOf(this.node)?.announced)
   }
@@ -580,6 +584,8 @@ export class Connection {
   #reject(action, error) {
     this.#isPreloaded = false
     this.#onlyOwn = null
+    if (action.type === CHANGE && !action.estimated)
+      this.#fields?.noteRollback(action.dropped ?? action.edits ?? [])
     call(this.#host.rejected, action, error)
   }
 

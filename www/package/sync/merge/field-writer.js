@@ -28,12 +28,14 @@ import { baselineAt, newEdit } from './text-writer.js'
 /** @import { Slices } from '../data/values.js' */
 /** @import { Cell } from './cell.js' */
 /** @import { Draft } from './draft.js' */
+/** @import { Path } from './identity.js' */
 /** @import { Describe, Input } from './text-writer.js' */
 /** @typedef {{ value: string, runs: Run[] }} Base A field's value, and how a text differs from it. */
 /**
  * @typedef {object} Write A field that is not rendered again has a value that the text never had, so
  *   each side of its write is kept with the version that its runs lead to.
  * @property {Entry} entry
+ * @property {number} rollbacks How often the text had been rolled back by then.
  * @property {Base & { text: Version }} [before] Absent if the write has replaced the text.
  * @property {Base & { text: Version }} after
  */
@@ -80,6 +82,11 @@ export class FieldWriter {
    * @type {{ focus: number, draft: Draft } | undefined}
    */
   #earlier
+  /**
+   * How often each text has been rolled back, by the name of its path.
+   * @type {Map<Id, number>}
+   */
+  #rollbacks = new Map()
   /** Set while the store has a field's value in place of the merged text. */
   isStoreBehind = false
 
@@ -92,6 +99,16 @@ export class FieldWriter {
     const focus = currentFocus()
     if (this.#earlier?.focus !== focus) this.#earlier = { focus, draft }
     this.isStoreBehind = false
+  }
+
+  /** @param {{ path: Path }[]} edits Edits that were not saved. */
+  noteRollback(edits) {
+    for (const { path } of edits) this.#rollbacks.set(nameOf(path), this.#rollbacksOf(path) + 1)
+  }
+
+  /** @param {Path} path */
+  #rollbacksOf(path) {
+    return this.#rollbacks.get(nameOf(path)) ?? 0
   }
 
   /**
@@ -123,6 +140,7 @@ export class FieldWriter {
         const value = input && (merged || bound) ? input.value : text.value
         this.#remember(cell, {
           entry,
+          rollbacks: this.#rollbacksOf(cell.path),
           before: merged && { ...merged.base, text: { value: merged.known.from, baseline } },
           after: { value, runs: merged?.runs ?? align(value, text.value), text },
         })
@@ -160,6 +178,10 @@ export class FieldWriter {
     const value = last?.entry.origin === origin ? last.after.value : origin.value
     if (value === valueIn(field, history.text))
       return { value, runs: [{ length: value.length, side: 'both' }] }
+
+    // The field still has the rejected input, which a merge would take for another user's deletion.
+    if (last?.entry.origin === origin && last.rollbacks < this.#rollbacksOf(cell.path))
+      return undefined
 
     const draft = this.#earlier?.focus === currentFocus() && this.#earlier.draft
     const earlier = draft ? historyOf(draft.find(cell.path)) : history
