@@ -129,6 +129,21 @@ it('what any store loads for its first subscriber is no edit', async (t) => {
   await both(itemsOf('kept'))
 })
 
+it('a promise that the app stores in an atom is rejected, and deletes nothing', async (t) => {
+  const { ann, bob, store } = await setUp(t)
+  const items = atom([])
+  bob.attach('todos', fromAtoms({ items }, store))
+  await bob.ready()
+  await settle(bob, ann)
+  store.set(items, async (all) => [...all, { id: 'a' }])
+  await bob.settled()
+  await settle(bob, ann)
+  assert.deepEqual(
+    [store.get(items), ann.get().todos.items, bob.rejected],
+    [itemsOf('kept'), itemsOf('kept'), ['NOT_JSON']],
+  )
+})
+
 it('fromAtoms refuses a bare atom, a read-only one and a missing store', () => {
   for (const atoms of [atom([]), { count: atom(() => 1) }, {}, undefined])
     assert.throws(() => fromAtoms(atoms, createStore()), /an object of writable atoms/)

@@ -5,12 +5,6 @@ import { stopLoading, withoutSaving } from './stored-atoms.js'
 /** @import * as api from '../types/react.js' */
 /** @import { Atom, Store } from './stored-atoms.js' */
 
-/**
- * An atom that is still loading has no value.
- * @param {unknown} value
- */
-const unlessPromise = (value) => (value instanceof Promise ? undefined : value)
-
 /** @type {typeof api.fromAtoms} */
 export const fromAtoms = (atoms, source) => {
   /** @type {[string, Atom][]} */
@@ -22,20 +16,38 @@ export const fromAtoms = (atoms, source) => {
     throw badArgument('fromAtoms', 'the result of getDefaultStore() or useStore()', store)
   /** @type {Atom} */
   const all = {
-    read: (get) =>
-      Object.fromEntries(entries.map(([key, atom]) => [key, unlessPromise(get(atom))])),
+    read: (get) => Object.fromEntries(entries.map(([key, atom]) => [key, get(atom)])),
     write: (_, set, changes) =>
       withoutSaving(() => {
         for (const [key, atom] of entries) if (key in changes) set(atom, changes[key])
       }),
   }
+  /**
+   * An atom that is still loading has no value. A promise that the app stores is not in this set, so
+   * it is rejected. As a missing value, it would delete the data.
+   * @type {WeakSet<object>}
+   */
+  const loading = new WeakSet()
+  /** @param {object} keys */
+  const noteLoading = (keys) => {
+    for (const [key, value] of Object.entries(store.get(all)))
+      if (key in keys && value instanceof Promise) loading.add(value)
+  }
   return {
     source,
-    getState: () => store.get(all),
-    setState: (changes) => store.set(all, changes),
+    /** @returns {any} */
+    getState: () =>
+      Object.fromEntries(
+        Object.entries(store.get(all)).map(([key, it]) => [key, loading.has(it) ? undefined : it]),
+      ),
+    setState(changes) {
+      store.set(all, changes)
+      noteLoading(changes)
+    },
     subscribe(listener) {
       const resume = stopLoading(store, all)
       const unsubscribe = store.sub(all, listener)
+      noteLoading(atoms)
       return () => {
         unsubscribe()
         resume()
