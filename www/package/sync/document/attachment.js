@@ -97,12 +97,19 @@ export class Attachment {
       const values = this.#store.getState()
       /** @type {Slices | undefined} */
       let changes
+      const given = map(this.#keys, (it) => it.given)
       for (const [key, it] of Object.entries(this.#keys)) {
         const outcome = it.take(values[key])
         if (outcome === 'edit') changes = { ...changes, [key]: values[key] }
         if (outcome === 'dropped') dropped[key] = values[key]
       }
-      return changes ? { [name]: { ...state[name], ...changes } } : {}
+      if (!changes) return {}
+      const base = { ...state[name], ...pick(given, Object.keys(changes)) }
+      // The store gets a first view only after the render that has brought it.
+      const view = this.#document.firstView
+      if (view && Object.keys(changes).some((key) => base[key] !== state[name]?.[key]))
+        this.#document.showFirst(view, { [name]: base })
+      return { [name]: { ...base, ...changes } }
     })
     const keys = Object.keys(dropped)
     if (keys.length === 0) return
@@ -113,6 +120,8 @@ export class Attachment {
   /** @param {string[]} [again] Keys to give to the store even if the document has not changed. */
   #show = (again = []) => {
     if (this.#states || !this.#isAttached) return
+    // A first view arrives during a render, when the store's edits cannot be collected.
+    if (this.#document.firstView) this.share()
     const before = this.#document.state
     const state = before[this.#name] ?? {}
     const keys = Object.keys(this.#keys).filter(

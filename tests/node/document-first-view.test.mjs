@@ -1,0 +1,64 @@
+// A first view beside the other state of a page: attached stores, local keys and other documents.
+import assert from 'node:assert/strict'
+import { it } from 'node:test'
+import { createPinia, defineStore } from 'pinia'
+import { createStore } from 'zustand/vanilla'
+import { entry, openDocuments } from './documents.mjs'
+import { settle } from './stores.mjs'
+
+const { fromPinia, withFirstView } = await entry('vue')
+
+/** Only a page adopts a view while it renders. */
+const render = (page, first) => {
+  globalThis.document = {}
+  try {
+    return withFirstView(page, first)
+  } finally {
+    delete globalThis.document
+  }
+}
+
+/** The room has `state`, and `page` has only just been created. */
+const setUp = async (t, options, state) => {
+  const { ann, create } = await openDocuments(t, options)
+  ann.set(state)
+  await ann.settled()
+  const page = create()
+  const connect = async () => {
+    await page.ready()
+    await page.settled()
+    await settle(page, ann)
+  }
+  return { ann, page, connect, first: { state, index: ann.node.status().lastApplied } }
+}
+
+/** Each attaches a store, and returns a function that adds an item to it. */
+const STORES = {
+  Zustand(page) {
+    const store = createStore(() => ({ items: [] }))
+    page.attach('todos', store)
+    return (item) => store.setState(({ items }) => ({ items: [...items, item] }))
+  },
+  Pinia(page) {
+    const store = defineStore('todos', { state: () => ({ items: [] }) })(createPinia())
+    page.attach('todos', fromPinia(store))
+    return (item) => store.items.push(item)
+  },
+}
+
+for (const [name, attach] of Object.entries(STORES))
+  for (const when of ['now', 'earlier'])
+    it(`an edit while the page mounts keeps all items: ${name}, attached ${when}`, async (t) => {
+      const { ann, page, first, connect } = await setUp(
+        t,
+        {},
+        { todos: { items: [{ id: 'old' }] } },
+      )
+      const add = attach(page)
+      if (when === 'earlier') await Promise.resolve()
+      render(page, first)
+      add({ id: 'new' })
+      await connect()
+      const ids = ann.get().todos.items.map(({ id }) => id)
+      assert.deepEqual([ids.sort(), page.rejected], [['new', 'old'], []])
+    })
