@@ -62,3 +62,26 @@ for (const [name, attach] of Object.entries(STORES))
       const ids = ann.get().todos.items.map(({ id }) => id)
       assert.deepEqual([ids.sort(), page.rejected], [['new', 'old'], []])
     })
+
+const OPTIONS = { initial: { cards: [], tags: [], tab: 1 }, local: ['tab'] }
+
+it("a handler's edit of the document stays when it also edits through the view", async (t) => {
+  const { page, first, connect } = await setUp(t, OPTIONS, { cards: [{ id: 1 }], tags: ['a'] })
+  const view = render(page, first)
+  page.set({ tab: 2, tags: ['a', 'b'] })
+  view.set('cards', [])
+  await Promise.resolve()
+  const expected = { cards: [], tags: ['a', 'b'], tab: 2 }
+  assert.deepEqual(view.get(), expected)
+  await connect()
+  assert.deepEqual(page.get(), expected)
+})
+
+it('a view keeps a local key that the page has set already', async (t) => {
+  const options = { ...OPTIONS, local: { tab: 1 } }
+  const { page, first, connect } = await setUp(t, options, { cards: [{ id: 1 }] })
+  page.set('tab', 2)
+  render(page, { ...first, state: { ...first.state, tab: 1 } })
+  await connect()
+  assert.equal(page.get().tab, 2)
+})

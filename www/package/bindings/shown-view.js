@@ -40,9 +40,18 @@ export class ShownView {
     const isNewer = index > this.index && !this.isEdited
     const entries = Object.entries(state).filter(([key]) => isNewer || !this.keys.has(key))
     if (!isNewer && entries.length === 0) return
-    if (!this.#replace(Object.fromEntries(entries))) return
+    const { state: own, initial } = this.#document
+    // A server renders the default of a local key, which the page may have set already.
+    const values = entries.filter(([key]) => !this.#isLocal(key) || own[key] === initial[key])
+    if (!this.#replace(Object.fromEntries(values))) return
     for (const [key] of entries) this.keys.add(key)
     this.index = Math.max(this.index, index)
+  }
+
+  /** @param {string} key */
+  #isLocal(key) {
+    const { local = [] } = this.#document.options
+    return Array.isArray(local) ? local.includes(key) : key in local
   }
 
   /** @param {Slices} values */
@@ -67,9 +76,27 @@ export class ShownView {
     })
   }
 
+  /**
+   * Returns to an earlier state until the handler has ended. The keys that it has not edited again
+   * then get their values back.
+   * @param {Slices} before
+   */
+  #hideEditsSince(before) {
+    const document = this.#document
+    const edited = Object.entries(document.state).filter(
+      ([key, value]) => value !== before[key] && !this.#isLocal(key),
+    )
+    this.#replace(Object.fromEntries(Object.entries(before).filter(([key]) => !this.#isLocal(key))))
+    queueMicrotask(() => {
+      document.collect()
+      const hidden = edited.filter(([key]) => document.state[key] === before[key])
+      if (document.firstView === this) document.showFirst(this, Object.fromEntries(hidden))
+    })
+  }
+
   /** @param {() => void} set Makes an edit through `withFirstView`. */
   edit(set) {
-    if (this.beforeHandler) this.#replace(this.beforeHandler)
+    if (this.beforeHandler) this.#hideEditsSince(this.beforeHandler)
     this.beforeHandler = undefined
     this.#isEditing = true
     try {
