@@ -85,3 +85,12 @@ it('a view keeps a local key that the page has set already', async (t) => {
   await connect()
   assert.equal(page.get().tab, 2)
 })
+
+it("after a route change, a room's own view replaces that of the previous room", async (t) => {
+  const previous = await setUp(t, OPTIONS, { cards: [{ id: 'previous' }] })
+  const old = { ...previous.first, index: 100 }
+  render(previous.page, old)
+  const { page, first } = await setUp(t, OPTIONS, { cards: [{ id: 'next' }] })
+  render(page, old)
+  assert.deepEqual(render(page, first).get().cards, [{ id: 'next' }])
+})

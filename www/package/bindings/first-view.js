@@ -23,6 +23,11 @@ const live = /* @__PURE__ */ globalMap('liveSources')
  * @type {WeakMap<FirstView<unknown>, WeakMap<object, object>>}
  */
 const standIns = /* @__PURE__ */ globalMap('firstViews')
+/**
+ * The room or name of the document that each view was first shown for.
+ * @type {WeakMap<FirstView<unknown>, unknown>}
+ */
+const addresses = /* @__PURE__ */ globalMap('firstViewAddresses')
 
 /** @type {(node: AnyNode, first: FirstView<unknown>) => boolean} */
 const hasBetterState = (node, { index }) => {
@@ -69,6 +74,10 @@ const ofDocument = (shared, first) => {
   const internals = /** @type {Internals} */ (internalsOf(shared))
   const document = /** @type {SharedDocument} */ (internals.document)
   const state = { ...internals.first.state, ...first.state }
+  const address = internals.options.room ?? internals.options.name
+  if (!addresses.has(first)) addresses.set(first, address)
+  // After a route change, an app may still pass the previous room's view, whose index means nothing.
+  const index = addresses.get(first) === address ? first.index : -1
   /**
    * Returns whether the view has ended. If not, the document may adopt it. A server's document must
    * not, because it belongs to all requests.
@@ -77,7 +86,7 @@ const ofDocument = (shared, first) => {
     if (live.has(shared)) return true
     const { firstView, placeholder, link } = document
     if (!firstView && (placeholder || link?.handover.isDue(first))) live.set(shared, true)
-    else if (adopts) (firstView ?? new ShownView(document)).add(first.state, first.index)
+    else if (adopts) (firstView ?? new ShownView(document)).add(first.state, index)
     return live.has(shared)
   }
   const get = () => {
