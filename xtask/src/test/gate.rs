@@ -48,6 +48,8 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/document-methods.test.mjs",
     "tests/node/document-unsaved.test.mjs",
     "tests/node/document-forms.test.mjs",
+    "tests/node/grids.test.mjs",
+    "tests/node/jotai.test.mjs",
     "tests/node/document-undo.test.mjs",
     "tests/relay/documents.test.mjs",
     "tests/relay/nothing-vanishes.test.mjs",

@@ -47,7 +47,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 24] = [
+const SEEDS: [(&str, &str); 26] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -59,6 +59,8 @@ const SEEDS: [(&str, &str); 24] = [
     ("node/change-cost.", "10"),
     ("enhancer-random.", "50"),
     ("browser/oracle.", "20"),
+    ("browser/ordinary-fields.", "5"),
+    ("node/grids.", "150"),
     ("mutable-state.", "30"),
     ("gesture-undo.", "30"),
     ("text-random.", "10"),
