@@ -56,6 +56,17 @@ describe('an unsent edit of a text', () => {
       assert.deepEqual([result.after.cards[0][key], result.errors], ['only one!', []])
       assert.equal(/revision|texts/.test(JSON.stringify(result.stored)), 'merge' in v2)
     })
+
+  it('stays exact if typing has corrected a word', async (t) => {
+    const edits = [change(0, { text: 'on' }), change(0, { text: 'only' })]
+    const v2 = {
+      merge: { 'cards.*.body': { kind: 'text' } },
+      ...forEachCard(({ id, text }) => ({ id, body: text })),
+    }
+    const unseen = change(0, { text: 'ne' })
+    const result = await release(t, { data: { cards }, edits, unseen, v1: { merge }, v2 })
+    assert.deepEqual([result.unsent.length, result.after.cards[0].body], [1, 'nly'])
+  })
 })
 
 describe('an unsent edit gets the new shape', () => {

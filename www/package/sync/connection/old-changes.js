@@ -15,7 +15,7 @@ import { MergeWriter, neededDefaults } from '../merge/merge-writer.js'
 import { valuesAfter } from '../merge/migrated-edit.js'
 import { MigrationRuns } from '../merge/migration-runs.js'
 import { splitRuns } from '../merge/runs.js'
-import { textEditsIn } from '../merge/text-edits.js'
+import { applySteps, textEditsIn } from '../merge/text-edits.js'
 import { applyChange } from '../patches/patch-change.js'
 import { PatchWriter } from '../patches/patch-writer.js'
 import { replacement } from '../patches/patch.js'
@@ -76,7 +76,8 @@ const reuseKeys = (edits) => {
 
 /**
  * Gives converted text edits the ids of the originals, by which later edits refer to them. An edit
- * that carries its author's text keeps doing so.
+ * that carries its author's text keeps doing so. If `migrate` has left the text as it was, the edit
+ * also keeps its exact steps, which a comparison would widen to whole words.
  * @type {(edits: Edit[], original: Edit[], before: Slices) => Edit[]}
  */
 const withTextIds = (edits, original, before) => {
@@ -84,8 +85,10 @@ const withTextIds = (edits, original, before) => {
   return edits.map((edit) => {
     const old = edit.op === 'text' && texts.shift()
     if (!old) return edit
-    const base = old.base === undefined ? undefined : new Draft(before).find(edit.path)?.value
-    return { ...edit, id: old.id, ...(base !== undefined && { base }) }
+    const base = new Draft(before).find(edit.path)?.value ?? ''
+    const isSame = old.expects === edit.expects && applySteps(base, old) === applySteps(base, edit)
+    const steps = isSame ? old.steps : edit.steps
+    return { ...edit, id: old.id, steps, ...(old.base !== undefined && { base }) }
   })
 }
 

@@ -49,6 +49,13 @@ export const typingIn = (edits) => {
 /** @param {TextEdit} edit */
 export const insertedBy = ({ steps }) => steps.map(({ insert }) => insert).join('')
 
+/** @type {(text: string, edit: TextEdit) => string} */
+export const applySteps = (text, { steps }) =>
+  steps.reduce(
+    (text, { at, remove, insert }) => text.slice(0, at) + insert + text.slice(at + remove.length),
+    text,
+  )
+
 /** @type {(step: TextStep) => TextStep} */
 export const withoutContext = ({ length, at, remove, insert }) => ({ length, at, remove, insert })
 

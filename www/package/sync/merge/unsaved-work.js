@@ -6,6 +6,7 @@ import { Cell } from './cell.js'
 import { describe, inserts, sourceOf } from './conflicts.js'
 import { isHidden, nameOf, readable } from './identity.js'
 import { splitRuns } from './runs.js'
+import { applySteps } from './text-edits.js'
 
 /** @import { Dispatch, Dropped } from '../data/change.js' */
 /** @import { Id } from '../data/scope.js' */
@@ -28,13 +29,6 @@ const remember = (notes, key, value) => {
   const [oldest] = notes.set(key, value).keys()
   if (notes.size > MAX_NOTES) notes.delete(oldest)
 }
-
-/** @type {(text: string, edit: TextEdit) => string} */
-const applySteps = (text, { steps }) =>
-  steps.reduce(
-    (text, { at, remove, insert }) => text.slice(0, at) + insert + text.slice(at + remove.length),
-    text,
-  )
 
 export class UnsavedWork {
   /**
