@@ -68,6 +68,8 @@ export const createSteps = (seed, without) => {
     // A method's offsets count in the server's text, so it would erase what its user has not seen.
     const erase = how.by !== 'method' && sometimes('erase', 3) && { erase: 1 + random(3) }
     if (erase && random(2)) return [{ do: 'type', card, at, text: '', ...erase, ...how }]
+    // A `set` replaces whole words, and would write the old letters of a word again.
+    if (erase && how.by !== 'field') [at, erase.erase] = [0, Number.MAX_SAFE_INTEGER]
     return Array.from({ length: 1 + random(3) }, (_, i) => {
       const step = { do: 'type', card, at, text: word(), ...(i === 0 && erase), ...how }
       at += step.text.length
