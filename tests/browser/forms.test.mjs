@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, describe, it } from 'node:test'
 import { compileScript, parse } from 'vue/compiler-sfc'
-import { block } from '../relay/app-server.mjs'
+import { block, toJs } from '../relay/app-server.mjs'
 import { openModule } from './framework-page.mjs'
 import { launch } from './support.mjs'
 
@@ -11,9 +11,11 @@ const browser = await launch()
 after(() => browser.close())
 
 const code = async (text) =>
-  (await block('forms', text, 'jsx?|vue')).replace(/^import \{ board \}.*/m, '')
-const [BOARD, DIALOG, REACT, VUE] = await Promise.all(
-  ['// board.js', '// edit-expense.js', '// Expenses.jsx', 'ExpenseForm.vue'].map(code),
+  (await block('forms', text, 'ts|jsx|vue|html')).replace(/^import .*expenses.js'/m, '')
+const [BOARD, HTML, DIALOG, REACT, VUE] = await Promise.all(
+  ['// expenses.ts', '<dialog', '// edit-expense.ts', '// Expenses.jsx', 'ExpenseForm.vue'].map(
+    code,
+  ),
 )
 const compiled = compileScript(parse(VUE).descriptor, {
   id: 'form',
@@ -23,9 +25,9 @@ const compiled = compileScript(parse(VUE).descriptor, {
 
 /** Each exports `edit`, which opens the form of the expense `a`. */
 const APPS = {
-  'a dialog': `${DIALOG}
-    document.body.innerHTML = '${/<dialog.*/.exec(DIALOG)[0]}'
-    export const edit = () => editExpense('a')`,
+  'a dialog': `document.body.innerHTML = ${JSON.stringify(HTML)}
+    ${toJs(DIALOG)}
+    export const edit = () => editExpense(board.get().expenses[0])`,
   'React Hook Form': `${REACT}
     import { StrictMode } from 'react'
     import { flushSync } from 'react-dom'
@@ -60,7 +62,7 @@ const save = async (page, values) => {
 for (const [name, app] of Object.entries(APPS))
   describe(name, () => {
     const openForms = async (t) => {
-      const ann = await openModule(t, browser, [BOARD, ALERTS, app].join('\n'))
+      const ann = await openModule(t, browser, [toJs(BOARD), ALERTS, app].join('\n'))
       const bob = await ann.openTab()
       await ann.evaluate((expense) => board.set('expenses', [expense]), EXPENSE)
       await sync(ann, bob)
