@@ -13,7 +13,7 @@ after(() => browser.close())
 const code = async (text) =>
   (await block('forms', text, 'ts|jsx|vue|html')).replace(/^import .*expenses.js'/m, '')
 const [BOARD, HTML, DIALOG, REACT, VUE] = await Promise.all(
-  ['// expenses.ts', '<dialog', '// edit-expense.ts', '// Expenses.jsx', 'ExpenseForm.vue'].map(
+  ['// expenses.ts', '<dialog', '// edit-expense.ts', '// ExpenseList.jsx', 'ExpenseForm.vue'].map(
     code,
   ),
 )
@@ -34,7 +34,7 @@ const APPS = {
     import { createRoot } from 'react-dom/client'
     const root = createRoot(document.body.appendChild(document.createElement('main')))
     export const edit = () => {
-      flushSync(() => root.render(<StrictMode><Expenses /></StrictMode>))
+      flushSync(() => root.render(<StrictMode><ExpenseList /></StrictMode>))
       document.querySelector('main button').click()
     }`,
   Vue: `${compiled.content}
