@@ -21,10 +21,14 @@ const difference = (before, after) => {
 export const createUser = ({ library, createField, releases, options, report }) => {
   const app = appAfter(releases)
   const { version } = app.rules
+  /** The open form: its card and column when it opened, and the text in its field. */
+  let form
   const onRejected = (
     { code, message, applied },
     { dropped = [], unconfirmed = [], estimated = [], args },
   ) => {
+    // Its next save could have two changes in one word, which count as a replacement of that word.
+    form = undefined
     const parts = [...dropped, ...unconfirmed]
     const items = dropped.flatMap(({ value }) => (Array.isArray(value) ? value : []))
     report({
@@ -76,9 +80,6 @@ export const createUser = ({ library, createField, releases, options, report }) 
     else if (step.by === 'field') typeInField(step)
     else board.set(app.write(after))
   }
-
-  /** The open form: its card and column when it opened, and the text in its field. */
-  let form
 
   const openForm = ({ card }) => {
     const column = new Map(placesOf(shown())).get(card)
