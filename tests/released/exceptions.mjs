@@ -227,7 +227,24 @@ const MIGRATION_FILE = {
   ],
 }
 
+const NEW_FUNCTIONS = {
+  reason: 'a list has grown',
+  why: 'There are the functions `fromAtoms` and `saveChanges`.',
+  patch: [
+    [
+      'node/package',
+      'assert.deepEqual(JSON.parse(out), pinned)',
+      `for (const [entry, name] of [['react', 'fromAtoms'], ['shared', 'saveChanges']]) {
+        pinned['conflux-wasm/' + entry]?.push(name)
+        pinned['conflux-wasm/' + entry]?.sort()
+      }
+      assert.deepEqual(JSON.parse(out), pinned)`,
+    ],
+  ],
+}
+
 const BEFORE_430E2C1 = [
+  NEW_FUNCTIONS,
   MIGRATION_FILE,
   {
     reason: 'size',
@@ -250,13 +267,13 @@ const BEFORE_430E2C1 = [
   },
   {
     reason: 'a list has grown',
-    why: 'React, Vue and Svelte have adapters for stores, and source maps. There is `saveChanges`. Documents have an entry for development. The bindings use more of their frameworks.',
+    why: 'Vue and Svelte have adapters for stores, and source maps. Documents have an entry for development. The bindings use more of their frameworks.',
     patch: [
       [
         'node/package',
         'assert.deepEqual(JSON.parse(out), pinned)',
-        `for (const [entry, name] of [['react', 'fromAtoms'], ['shared', 'saveChanges'], ['vue', 'fromPinia'], ['svelte', 'fromWritables']])
-          if (pinned['conflux-wasm/' + entry]) pinned['conflux-wasm/' + entry] = [...pinned['conflux-wasm/' + entry], name].sort()
+        `for (const [entry, name] of [['vue', 'fromPinia'], ['svelte', 'fromWritables']])
+          pinned['conflux-wasm/' + entry] = [...pinned['conflux-wasm/' + entry], name].sort()
         assert.deepEqual(JSON.parse(out), pinned)`,
       ],
       [
@@ -320,6 +337,7 @@ const outsideTheGate = (...others) => ({
 export const EXCEPTIONS = {
   '430e2c1': [
     ...inAll('0.4.0'),
+    NEW_FUNCTIONS,
     MIGRATION_FILE,
     {
       reason: 'size',
@@ -329,19 +347,6 @@ export const EXCEPTIONS = {
     DROPPED_WITH_ANY_CODE,
     SINCE_4DCC88E,
     outsideTheGate('browser/conformance-1', 'browser/conformance-2'),
-    {
-      reason: 'a list has grown',
-      why: 'There are the functions `fromAtoms` and `saveChanges`.',
-      patch: [
-        [
-          'node/package',
-          'assert.deepEqual(JSON.parse(out), pinned)',
-          `for (const [entry, name] of [['react', 'fromAtoms'], ['shared', 'saveChanges']])
-            pinned['conflux-wasm/' + entry] = [...pinned['conflux-wasm/' + entry], name].sort()
-          assert.deepEqual(JSON.parse(out), pinned)`,
-        ],
-      ],
-    },
     {
       reason: 'internals',
       why: 'They need builds of still earlier releases. `older-releases` runs their current versions.',
