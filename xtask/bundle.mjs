@@ -49,14 +49,6 @@ const STANDALONE = [
   'view.js',
   'yjs.js',
 ]
-/** @type {import('esbuild').Plugin} */
-const keepDynamicImports = {
-  name: 'dynamic',
-  setup: ({ onResolve }) =>
-    onResolve({ filter: /^\./ }, ({ kind }) =>
-      kind === 'dynamic-import' ? { external: true } : undefined,
-    ),
-}
 /** Published only as part of a CommonJS bundle. */
 const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redis-names.js']
 
@@ -135,7 +127,6 @@ export const bundle = async (folder) => {
       entryPoints: ['vue.js', 'svelte.js'],
       outdir: '.',
       external: ['vue', 'svelte'],
-      plugins: [keepDynamicImports],
     }),
     build({
       ...common,

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
-import { checkSizes } from '../../xtask/size.mjs'
+import { bundle, checkSizes } from '../../xtask/size.mjs'
 import { packageDir } from './support.mjs'
 
 const read = (name) => readFileSync(path.join(packageDir, name), 'utf8')
@@ -158,9 +158,20 @@ it('the entries stay within the size limits of xtask/size.mjs', (t) => {
   assert.deepEqual(exceeded, [])
 })
 
-it("the entries for documents, Vue and Svelte load the package's other files only on demand", () => {
+it("the entries for documents, Vue and Svelte import none of the package's other files statically", () => {
   assert.doesNotMatch(read('shared.js'), /^(import|await) /m)
   for (const name of ['vue.js', 'svelte.js']) assert.doesNotMatch(read(name), /from "\./)
+})
+
+it('an app without avatars and cursors does not download them', () => {
+  for (const entry of ['react', 'vue', 'svelte', 'solid']) {
+    const hasWidgets = (names) =>
+      /attachShadow|conflux:cursor|:host/.test(
+        Buffer.from(bundle(packageDir, `export ${names} from './${entry}.js'`)).toString(),
+      )
+    assert.ok(hasWidgets('*'), entry)
+    assert.ok(!hasWidgets('{ useDocument, usePresence, useShared, useStatus }'), entry)
+  }
 })
 
 it('the main entry has no binding and no add-on', () => {

@@ -5,8 +5,7 @@ import { createSubscriber } from 'svelte/reactivity'
 import { toStore } from 'svelte/store'
 import { acquire, hooksFor, ownDocument, steady, viewOf } from './bindings.js'
 
-export { withFirstView } from './bindings.js'
-export { avatars, cursors } from './on-demand.js'
+export { avatars, cursors, withFirstView } from './bindings.js'
 export { fromWritables, useShared } from './svelte-shared.js'
 
 /** @import * as api from '../types/svelte.js' */
@@ -93,7 +92,7 @@ export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvi
 export const useView = (node, select) =>
   /** @type {any} */ (useSource(/** @type {any} */ (node), viewOf(select)))
 
-/** @type {typeof api.useDocument} */
+/** @type {<Document>(create: () => Document, keys?: () => unknown) => api.Current<Document>} */
 export const useDocument = (create, keys = () => undefined) => {
   let held = { key: keys(), ...ownDocument(create) }
   const owned = () => {

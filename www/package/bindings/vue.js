@@ -9,8 +9,7 @@ import {
   triggerRef,
   watch,
 } from 'vue'
-import { acquire, hooksFor, ownDocument, steady, viewOf } from './bindings.js'
-import { avatars, cursors } from './on-demand.js'
+import { acquire, avatars, cursors, hooksFor, ownDocument, steady, viewOf } from './bindings.js'
 import { afterMount, inPage, isHydrating } from './vue-lifecycle.js'
 
 export { withFirstView } from './bindings.js'
@@ -92,7 +91,7 @@ export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvi
 export const useView = (node, select) =>
   /** @type {any} */ (useSource(/** @type {any} */ (node), viewOf(select)))
 
-/** @type {typeof api.useDocument} */
+/** @type {<Document>(create: () => Document) => Readonly<Ref<Document>>} */
 export const useDocument = (create) => {
   const owned = computed(() => ownDocument(create))
   inPage(() => watch(owned, ({ retain }, _, onCleanup) => onCleanup(retain()), { immediate: true }))
