@@ -2,7 +2,7 @@
 // document, and the memoizing of selections.
 import { hostOf } from '../common/host-of.js'
 import { badArgument } from '../common/options.js'
-import { internalsOf, isShared, nodeOf, watchPresence } from '../common/source.js'
+import { internalsOf, isHistory, isShared, nodeOf, watchPresence } from '../common/source.js'
 
 export { internalsOf }
 export { acquire } from '../common/release.js'
@@ -128,12 +128,12 @@ const pending = {
 
 /**
  * Creates a document without opening it, because a render may be discarded. `retain` opens it, and
- * returns a function that releases it.
+ * returns a function that releases it. A history belongs to whoever opened it, and stays open.
  * @type {<Document>(create: () => Document) => { shared: Document, retain: () => () => void }}
  */
 export const ownDocument = (create) => {
   const shared = create()
-  const retain = internalsOf(shared)?.own()
+  const retain = isHistory(shared) ? () => () => {} : internalsOf(shared)?.own()
   if (!retain) throw badArgument('useDocument', 'a function that returns createShared(…)', shared)
   return { shared, retain }
 }

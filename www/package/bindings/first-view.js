@@ -4,7 +4,7 @@
 import { CONNECTING } from '../common/connecting.js'
 import { globalMap } from '../common/global-map.js'
 import { badArgument } from '../common/options.js'
-import { INTERNALS, internalsOf, isShared } from '../common/source.js'
+import { INTERNALS, internalsOf, isHistory, isShared } from '../common/source.js'
 import { ShownView } from './shown-view.js'
 
 /** @import { FirstView } from '../types/index.js' */
@@ -113,6 +113,7 @@ const ofDocument = (shared, first) => {
 export const withFirstView = (source, first) => {
   if (typeof first?.index !== 'number' || !('state' in first))
     throw badArgument('withFirstView', "the result of the server's read()", first)
+  if (isHistory(source)) return source
   const known = standIns.get(first) ?? new WeakMap()
   const key = source ?? first
   if (!known.has(key))

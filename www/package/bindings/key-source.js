@@ -1,6 +1,6 @@
 // The source that `useShared` reads.
 import { badArgument } from '../common/options.js'
-import { internalsOf, isShared } from '../common/source.js'
+import { internalsOf, isHistory, isShared } from '../common/source.js'
 
 /** @import { Source } from './bindings.js' */
 
@@ -12,7 +12,7 @@ export const keyOf = (key) => {
   if (typeof key !== 'string') throw badArgument('useShared', 'a key of `initial`', key)
   /** @param {any} shared */
   const read = (shared) => {
-    if (isShared(shared) || shared?.goTo) return shared.get()[key]
+    if (isShared(shared) || isHistory(shared)) return shared.get()[key]
     throw badArgument('useShared', 'the result of createShared() or openHistory()', shared)
   }
   return {

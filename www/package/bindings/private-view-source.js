@@ -3,7 +3,7 @@
 import { globalMap } from '../common/global-map.js'
 import { hostOf } from '../common/host-of.js'
 import { loginStamp } from '../common/login.js'
-import { internalsOf, nodeOf, watchNode } from '../common/source.js'
+import { internalsOf, isHistory, nodeOf, watchNode } from '../common/source.js'
 import { privateViewOf, selectorFor } from './private-view.js'
 
 /** @import { Source } from './bindings.js' */
@@ -25,14 +25,15 @@ const isStillValid = (rendered, isLoading) => {
 }
 
 /**
- * Takes a node, a document, or the result of `withFirstView`.
+ * Takes a node, a document, or the result of `withFirstView`. A history has no view, because the
+ * server computes views only from the current state.
  * @type {(select: Select, caller?: string) => Source}
  */
 export const viewOf = (select, caller = 'useView') => {
   /** @param {any} source */
   const find = (source) => {
     const { node } = hostOf(source) ?? { node: nodeOf(source) }
-    return node ? privateViewOf(caller, node, select) : undefined
+    return node && !isHistory(node) ? privateViewOf(caller, node, select) : undefined
   }
   /** @type {(source: unknown) => { view?: unknown } | undefined} */
   const renderedOf = (source) =>

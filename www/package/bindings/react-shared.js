@@ -92,7 +92,7 @@ export const useSharedItem = (shared, key, id) => [
   useCallback((update) => setItem(shared, key, id, update), [shared, key, id]),
 ]
 
-/** @type {typeof api.useDocument} */
+/** @type {<Document>(create: () => Document, keys?: readonly unknown[]) => Document} */
 export const useDocument = (create, keys = []) => {
   const { shared, retain } = useMemo(() => ownDocument(create), keys)
   useEffect(retain, [retain])

@@ -126,7 +126,7 @@ export const useSharedItem = (shared, key, id) => {
   return [() => item()(), (update) => setItem(now(shared), key, now(id), update)]
 }
 
-/** @type {typeof api.useDocument} */
+/** @type {<Document>(create: () => Document) => () => Document} */
 export const useDocument = (create) => {
   const owned = createMemo(() => ownDocument(create))
   createEffect(() => onCleanup(owned().retain()))

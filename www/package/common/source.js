@@ -31,6 +31,12 @@ export const internalsOf = (value) => value?.[INTERNALS]
  */
 export const isShared = (value) => internalsOf(value) !== undefined
 
+/**
+ * Whether this is a result of `openHistory`: a read-only node that also has a document's `get`.
+ * @param {any} value
+ */
+export const isHistory = (value) => Boolean(value?.goTo)
+
 /** @type {(source: unknown) => AnyNode | undefined} */
 export const nodeOf = (source) =>
   isShared(source) ? source.node : /** @type {AnyNode | undefined} */ (source ?? undefined)

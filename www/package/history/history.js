@@ -13,6 +13,7 @@ import { createTimeline } from './timeline.js'
 /** @import { AnyNode, Callback } from '../api/context.js' */
 /** @import { NodeHost, TabHost } from '../api/host.js' */
 /** @import { PerformOptions, Status, WebsocketChannel } from '../types/index.js' */
+/** @import { SharedStatus } from '../types/shared.js' */
 /** @import * as api from '../types/history.js' */
 /** @import { Place, Source } from './replay.js' */
 
@@ -23,6 +24,15 @@ const CLOCK_SKEW = 60_000
 const MIN_TIME = 1e9
 /** @type {readonly never[]} */
 const NOBODY = Object.freeze([])
+/** With these, a history's status is both a node's and a document's. */
+const READ_ONLY = /** @type {const} */ ({
+  pending: 0,
+  access: 'read',
+  canUndo: false,
+  canRedo: false,
+  outdated: false,
+  error: null,
+})
 
 /**
  * Each node's recorder.
@@ -66,7 +76,7 @@ export const openHistory = async (given) => {
   const source = hasRelay
     ? new RoomHistory(/** @type {WebsocketChannel} */ (host.channelOptions))
     : new TabHistory(/** @type {TabHost} */ (host), () => recorders.get(node)?.flush())
-  const history = new History(host, source)
+  const history = new History(host, source, isShared(given) ? given.status().user : null)
   await history.goTo(Infinity)
   return Object.defineProperty(history, DOCUMENT, { value: given })
 }
@@ -101,7 +111,7 @@ class History {
    * @type {object | undefined}
    */
   #jump
-  /** @type {Status} */
+  /** @type {Status & SharedStatus} */
   #status
   ready = Promise.resolve()
   presence = { all: () => NOBODY, set() {}, update() {} }
@@ -115,15 +125,16 @@ class History {
   /**
    * @param {NodeHost} host
    * @param {Source} source
+   * @param {SharedStatus['user']} user
    */
-  constructor(host, source) {
+  constructor(host, source, user) {
     this.#host = host
     this.#source = source
     this.room = host.node.room
     this.#replay = new Replay(host, source)
     this.#exactness = new Exactness(host, source, this.#replay)
     this.#state = host.committed()
-    this.#status = { ...host.node.status(), pending: 0, access: 'read' }
+    this.#status = { ...host.node.status(), ...READ_ONLY, user }
   }
 
   /**

@@ -25,7 +25,7 @@ export interface Range {
 }
 
 /**
- * A read-only node that shows a past state. Framework bindings accept it like any node. Its
+ * A read-only node that shows a past state. Hooks accept it like any node or document. Its
  * performs reject with `FORBIDDEN`, `set` is ignored, `destroy()` throws `UNSUPPORTED`, and its presence stays empty.
  */
 export interface History<State, M extends Methods = Methods>

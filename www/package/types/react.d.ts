@@ -33,7 +33,7 @@ export declare function useNode<N extends { close(): unknown }>(
  * log indexes, `pending` and frame counters.
  */
 export declare function useStatus<State, M extends Methods>(node: Node<State, M>): Status
-export declare function useStatus(shared: Shared<any>): SharedStatus
+export declare function useStatus(shared: SharedSource<any>): SharedStatus
 export declare function useStatus<State, M extends Methods>(
   node: Node<State, M> | null | undefined,
 ): Status | undefined
@@ -90,9 +90,9 @@ export declare function useConflux<State, M extends Methods, Selected>(
 export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
-export declare function useUndo(undo: Shared<any> | Undo<any>): UndoStatus
+export declare function useUndo(undo: SharedSource<any> | Undo<any>): UndoStatus
 export declare function useUndo(
-  undo: Shared<any> | Undo<any> | null | undefined,
+  undo: SharedSource<any> | Undo<any> | null | undefined,
 ): UndoStatus | undefined
 
 /** Like `useState`, for one key of a document. */
@@ -128,6 +128,11 @@ export declare function useDocument<State, M extends Methods = any>(
   create: () => Shared<State, M>,
   keys?: readonly unknown[],
 ): Shared<State, M>
+/** `create` may also return a history, which stays open. */
+export declare function useDocument<Source extends SharedSource<any>>(
+  create: () => Source,
+  keys?: readonly unknown[],
+): Source
 
 /** The attributes of a `div`. They are not React's own types, which an app need not have installed. */
 export interface DivProps {
@@ -166,6 +171,7 @@ export declare const Avatars: DivComponent<AvatarsOptions>
 /**
  * Returns what the server's `view` returns for this user. It is `undefined` until that has arrived, and
  * after a logout or a revocation. The last view stays during a request or an outage.
+ * A history has no view.
  * @param node a node, or the result of `withFirstView`
  * @param select returns the parts of the state that `view` reads. The view is requested again when
  * their content changes.
@@ -206,3 +212,8 @@ export declare function withFirstView<State, M extends Methods = any>(
   shared: Shared<State, M>,
   first: FirstView<Partial<State>>,
 ): Shared<State, M>
+/** Returns a history as it is, because it already has its state. */
+export declare function withFirstView<Source extends SharedSource<any>>(
+  source: Source,
+  first: FirstView<Partial<ReturnType<Source['get']>>>,
+): Source

@@ -35,7 +35,7 @@ export declare function useNode<N extends { close(): unknown }>(
 export declare function useStatus<State, M extends Methods>(
   node: MaybeAccessor<Node<State, M>>,
 ): Accessor<Status>
-export declare function useStatus(shared: MaybeAccessor<Shared<any>>): Accessor<SharedStatus>
+export declare function useStatus(shared: MaybeAccessor<SharedSource<any>>): Accessor<SharedStatus>
 export declare function useStatus<State, M extends Methods>(
   node: MaybeAccessor<Node<State, M> | null | undefined>,
 ): Accessor<Status | undefined>
@@ -93,9 +93,11 @@ export declare function useConflux<State, M extends Methods, Selected>(
 export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
-export declare function useUndo(undo: MaybeAccessor<Shared<any> | Undo<any>>): Accessor<UndoStatus>
 export declare function useUndo(
-  undo: MaybeAccessor<Shared<any> | Undo<any> | null | undefined>,
+  undo: MaybeAccessor<SharedSource<any> | Undo<any>>,
+): Accessor<UndoStatus>
+export declare function useUndo(
+  undo: MaybeAccessor<SharedSource<any> | Undo<any> | null | undefined>,
 ): Accessor<UndoStatus | undefined>
 
 /** Like `createSignal`, for one key of a document. */
@@ -130,6 +132,10 @@ export declare function useSharedItem<State, Key extends keyof State & string>(
 export declare function useDocument<State, M extends Methods = any>(
   create: () => Shared<State, M>,
 ): Accessor<Shared<State, M>>
+/** `create` may also return a history, which stays open. */
+export declare function useDocument<Source extends SharedSource<any>>(
+  create: () => Source,
+): Accessor<Source>
 
 /** Shows the pointers of other users: `<div ref={cursors(() => ({ of: board }))}>`. */
 export declare function cursors(options: Accessor<CursorsOptions>): (element: HTMLElement) => void
@@ -140,6 +146,7 @@ export declare function avatars(options: Accessor<AvatarsOptions>): (element: HT
 /**
  * Returns what the server's `view` returns for this user. It is `undefined` until that has arrived, and
  * after a logout or a revocation. The last view stays during a request or an outage.
+ * A history has no view.
  * @param node a node, or the result of `withFirstView`
  * @param select returns the parts of the state that `view` reads. The view is requested again when
  * their content changes.
@@ -165,3 +172,8 @@ export declare function withFirstView<State, M extends Methods = any>(
   shared: Shared<State, M>,
   first: FirstView<Partial<State>>,
 ): Shared<State, M>
+/** Returns a history as it is, because it already has its state. */
+export declare function withFirstView<Source extends SharedSource<any>>(
+  source: Source,
+  first: FirstView<Partial<ReturnType<Source['get']>>>,
+): Source

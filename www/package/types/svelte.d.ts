@@ -37,7 +37,7 @@ export declare function useNode<N extends { close(): unknown }>(
 export declare function useStatus<State, M extends Methods>(
   node: MaybeGetter<Node<State, M>>,
 ): Current<Status>
-export declare function useStatus(shared: MaybeGetter<Shared<any>>): Current<SharedStatus>
+export declare function useStatus(shared: MaybeGetter<SharedSource<any>>): Current<SharedStatus>
 export declare function useStatus<State, M extends Methods>(
   node: MaybeGetter<Node<State, M> | null | undefined>,
 ): Current<Status | undefined>
@@ -95,9 +95,11 @@ export declare function useConflux<State, M extends Methods, Selected>(
 export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
-export declare function useUndo(undo: MaybeGetter<Shared<any> | Undo<any>>): Current<UndoStatus>
 export declare function useUndo(
-  undo: MaybeGetter<Shared<any> | Undo<any> | null | undefined>,
+  undo: MaybeGetter<SharedSource<any> | Undo<any>>,
+): Current<UndoStatus>
+export declare function useUndo(
+  undo: MaybeGetter<SharedSource<any> | Undo<any> | null | undefined>,
 ): Current<UndoStatus | undefined>
 
 /** Like `$state`, for one key of a document. Assign `current`, mutate it, or bind to it. */
@@ -122,6 +124,11 @@ export declare function useDocument<State, M extends Methods = any>(
   create: () => Shared<State, M>,
   keys?: () => unknown,
 ): Current<Shared<State, M>>
+/** `create` may also return a history, which stays open. */
+export declare function useDocument<Source extends SharedSource<any>>(
+  create: () => Source,
+  keys?: () => unknown,
+): Current<Source>
 
 /** An action that shares the pointer, and shows those of other users. */
 export declare function cursors(
@@ -138,6 +145,7 @@ export declare function avatars(
 /**
  * Returns what the server's `view` returns for this user. It is `undefined` until that has arrived, and
  * after a logout or a revocation. The last view stays during a request or an outage.
+ * A history has no view.
  * @param node a node, or the result of `withFirstView`
  * @param select returns the parts of the state that `view` reads. The view is requested again when
  * their content changes.
@@ -163,3 +171,8 @@ export declare function withFirstView<State, M extends Methods = any>(
   shared: Shared<State, M>,
   first: FirstView<Partial<State>>,
 ): Shared<State, M>
+/** Returns a history as it is, because it already has its state. */
+export declare function withFirstView<Source extends SharedSource<any>>(
+  source: Source,
+  first: FirstView<Partial<ReturnType<Source['get']>>>,
+): Source

@@ -37,7 +37,7 @@ export declare function useStatus<State, M extends Methods>(
   node: MaybeRefOrGetter<Node<State, M>>,
 ): Readonly<ShallowRef<Status>>
 export declare function useStatus(
-  shared: MaybeRefOrGetter<Shared<any>>,
+  shared: MaybeRefOrGetter<SharedSource<any>>,
 ): Readonly<ShallowRef<SharedStatus>>
 export declare function useStatus<State, M extends Methods>(
   node: MaybeRefOrGetter<Node<State, M> | null | undefined>,
@@ -97,10 +97,10 @@ export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
 export declare function useUndo(
-  undo: MaybeRefOrGetter<Shared<any> | Undo<any>>,
+  undo: MaybeRefOrGetter<SharedSource<any> | Undo<any>>,
 ): Readonly<ShallowRef<UndoStatus>>
 export declare function useUndo(
-  undo: MaybeRefOrGetter<Shared<any> | Undo<any> | null | undefined>,
+  undo: MaybeRefOrGetter<SharedSource<any> | Undo<any> | null | undefined>,
 ): Readonly<ShallowRef<UndoStatus | undefined>>
 
 /** Like `ref`, for one key of a document. Assign it, mutate it, or use it with `v-model`. */
@@ -121,6 +121,10 @@ export declare function fromPinia<State extends object>(store: {
 export declare function useDocument<State, M extends Methods = any>(
   create: () => Shared<State, M>,
 ): Readonly<ShallowRef<Shared<State, M>>>
+/** `create` may also return a history, which stays open. */
+export declare function useDocument<Source extends SharedSource<any>>(
+  create: () => Source,
+): Readonly<ShallowRef<Source>>
 
 /** A `div` that shares the pointer, and shows those of other users over its children. */
 export declare const Cursors: DefineComponent<CursorsOptions>
@@ -131,6 +135,7 @@ export declare const Avatars: DefineComponent<AvatarsOptions>
 /**
  * Returns what the server's `view` returns for this user. It is `undefined` until that has arrived, and
  * after a logout or a revocation. The last view stays during a request or an outage.
+ * A history has no view.
  * @param node a node, or the result of `withFirstView`
  * @param select returns the parts of the state that `view` reads. The view is requested again when
  * their content changes.
@@ -156,3 +161,8 @@ export declare function withFirstView<State, M extends Methods = any>(
   shared: Shared<State, M>,
   first: FirstView<Partial<State>>,
 ): Shared<State, M>
+/** Returns a history as it is, because it already has its state. */
+export declare function withFirstView<Source extends SharedSource<any>>(
+  source: Source,
+  first: FirstView<Partial<ReturnType<Source['get']>>>,
+): Source
