@@ -1,12 +1,12 @@
 // A document and the plugin under each major version of Vite.
 import assert from 'node:assert/strict'
-import { cpSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { after, describe, it } from 'node:test'
 import { launch } from '../browser/support.mjs'
-import { packageDir } from '../node/support.mjs'
+import { freePort, packageDir } from '../node/support.mjs'
 import { block } from '../relay/app-server.mjs'
-import { folderWith, run } from '../relay/support.mjs'
+import { eventually, folderWith, run, start } from '../relay/support.mjs'
 import { install, likeBetweenTabs, newProfile, openBoard, startServer } from './projects.mjs'
 
 const tools = await install('vite')
@@ -42,10 +42,38 @@ const createProject = (version, files) => {
   const vite = path.join(tools, `node_modules/vite-${version}`)
   symlinkSync(vite, path.join(cwd, 'node_modules/vite'), 'junction')
   return {
+    cwd,
     addImports: (entries) => writeFileSync(path.join(cwd, 'main.js'), main(entries)),
     build: () => run(process.execPath, [VITE, 'build'], { cwd }),
     serve: (t, command, port) => startServer(t, cwd, [VITE, command], { port }),
   }
+}
+
+const likeBetweenUsers = async (t, site) => {
+  const ann = await openBoard(await newProfile(t, browser), site)
+  const bob = await openBoard(await newProfile(t, browser), site)
+  await ann.getByText('0 likes').click()
+  await bob.getByText('1 likes').waitFor()
+}
+
+const shareThroughProxy = async (t, version, command) => {
+  const [port, home] = [await freePort(), folderWith()]
+  const recipe = async (text) => (await block('server', text)).replace('4000', port)
+  const project = createProject(version, {
+    ...WITH_ROOMS,
+    'room-server.js': await recipe('// room-server.js'),
+    'vite.config.js': await recipe('proxy:'),
+  })
+  const env = { ...process.env, HOME: home, USERPROFILE: home }
+  const rooms = start(t, process.execPath, ['room-server.js'], { cwd: project.cwd, env })
+  const isUp = () => fetch(`http://127.0.0.1:${port}`).catch(() => {})
+  await eventually(isUp, () => rooms.log)
+  if (command === 'preview') await project.build()
+  await likeBetweenUsers(t, (await project.serve(t, command)).site)
+
+  const hasRooms = (folder) =>
+    readdirSync(folder, { recursive: true }).some((file) => file.endsWith('rooms.sqlite'))
+  assert.deepEqual([hasRooms(home), hasRooms(project.cwd)], [true, false])
 }
 
 for (const version of [5, 6, 7, 8]) {
@@ -101,10 +129,14 @@ for (const version of [5, 6, 7, 8]) {
     })
 
     if (version === 5) {
-      it('is too old for the plugin, which names the version that it needs', (t) =>
+      for (const command of ['dev', 'preview'])
+        it(`serves rooms through the proxy of docs/server.md in \`vite ${command}\``, (t) =>
+          shareThroughProxy(t, version, command))
+
+      it('is too old for the plugin, which names the version that it needs and the guide', (t) =>
         assert.rejects(
           createProject(version, WITH_ROOMS).serve(t, 'dev'),
-          /needs Vite 6\.1 or newer, and this is 5\.\d+\.\d+: run `npm install/,
+          /needs Vite 6\.1 or newer, and this is 5\.\d+\.\d+: run `npm install.*"Older Vite"/,
         ))
       return
     }
@@ -113,11 +145,7 @@ for (const version of [5, 6, 7, 8]) {
       it(`serves rooms with the plugin in \`vite ${command}\``, async (t) => {
         const project = createProject(version, WITH_ROOMS)
         if (command === 'preview') await project.build()
-        const { site } = await project.serve(t, command)
-        const ann = await openBoard(await newProfile(t, browser), site)
-        const bob = await openBoard(await newProfile(t, browser), site)
-        await ann.getByText('0 likes').click()
-        await bob.getByText('1 likes').waitFor()
+        await likeBetweenUsers(t, (await project.serve(t, command)).site)
       })
     }
   })

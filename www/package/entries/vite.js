@@ -36,7 +36,7 @@ const checkVersion = () => {
   throw fail(
     'MISSING_PEER',
     `conflux-wasm/vite needs Vite 6.1 or newer, and this is ${viteApi.version}: run ` +
-      '`npm install -D vite@latest`, or run createServer() of conflux-wasm/server beside Vite',
+      '`npm install -D vite@latest`, or see "Older Vite" in the guide "Your server"',
   )
 }
 
