@@ -248,3 +248,19 @@ it('with a simulated DOM and no engine, edits stay in memory', async (t) => {
   like(page)
   assert.deepEqual([page.get().likes, page.status().error, page.node], [12, null, undefined])
 })
+
+it('with a simulated DOM and no engine, a call that waits for one names the guide', async (t) => {
+  const inNode = await entry('sharednode')
+  const warn = t.mock.method(console, 'warn', () => {})
+  globalThis.document = {}
+  t.after(() => delete globalThis.document)
+  const page = inNode.createShared({ name: 'waiting', ...board })
+  like(page)
+  await new Promise(setImmediate)
+  assert.equal(warn.mock.callCount(), 0)
+  for (const name of ['perform', 'load', 'loaded', 'ready', 'settled']) {
+    warn.mock.resetCalls()
+    page[name](name === 'perform' ? 'like' : undefined)
+    assert.match(warn.mock.calls[0].arguments[0], /option `conflux`. See "Components"/, name)
+  }
+})
