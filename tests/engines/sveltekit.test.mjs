@@ -10,7 +10,7 @@ import { serve } from '../browser/static.mjs'
 import { launch, openPage } from '../browser/support.mjs'
 import { snippets } from '../node/support.mjs'
 import { block } from '../relay/app-server.mjs'
-import { edit, install, likeBetweenTabs, newProfile, startServer } from './projects.mjs'
+import { edit, install, likeBetweenTabs, newProfile, openBoard, startServer } from './projects.mjs'
 
 const folder = await install('sveltekit')
 const inside = (name) => path.join(folder, name)
@@ -77,6 +77,21 @@ it('a document needs no configuration', async (t) => {
   }
 
   await t.test('in development', (t) => share(t, 'dev'))
+  await t.test('with the shortcuts of docs/undo.md, which the server imports too', async (t) => {
+    await writeFile(inside('src/lib/shortcuts.js'), await block('undo', '// shortcuts.js'))
+    await edit(
+      t,
+      inside('src/routes/board/+page.svelte'),
+      '<script>',
+      "$& import '$lib/shortcuts.js'\n",
+    )
+    const { site } = await startServer(t, folder, ['node_modules/vite/bin/vite.js', 'dev'])
+    assert.match(await (await fetch(`${site}/board`)).text(), /0 likes<\/button>/)
+    const page = await openBoard(await newProfile(t, browser), `${site}/board`)
+    await page.getByText('0 likes').click()
+    await page.getByText('1 likes').press('Control+z')
+    await page.getByText('0 likes').waitFor()
+  })
   await t.test('after a new import of the main entry, with the setting for that', async (t) => {
     await edit(t, inside('vite.config.js'), /.*/s, await block('bundlers', 'sveltekit()'))
     await edit(t, inside('src/lib/board.js'), /^/, "export { conflux } from 'conflux-wasm'\n")
