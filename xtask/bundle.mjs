@@ -9,6 +9,8 @@ import { build } from 'esbuild'
 export const NODE_MODULES = fileURLToPath(new URL('../node_modules', import.meta.url))
 /** These get all shared code from conflux.js, so that its module state exists once. */
 const ENTRIES = ['browser.js', 'inline.js', 'slim.js', 'offline.js']
+/** These replace the global functions, also in the core's generated bindings. */
+const TIMERS = 'requestAnimationFrame, setInterval, setTimeout'
 /** What conflux.js exports for them, by source file. */
 const SHARED = {
   './conflux.js': 'default, initSync, CoreNode',
@@ -29,6 +31,7 @@ const SHARED = {
   './user.js': 'User',
   './tails.js': 'keysWith, queueName, readAll, readTails, removeTail, writeTail',
   './web-lock.js': 'tryLock',
+  './zone-timers.js': TIMERS,
 }
 /** These must not load the core, so each has its own copy of the stateless helpers. */
 const STANDALONE = [
@@ -70,6 +73,8 @@ const useShared = (files) => ({
  * @param {string} folder An absolute path.
  */
 export const bundle = async (folder) => {
+  // An injected file cannot be external, but what it imports can.
+  writeFileSync(path.join(folder, 'injected.js'), `export { ${TIMERS} } from './zone-timers.js'`)
   const common = /** @type {const} */ ({
     absWorkingDir: folder,
     bundle: true,
@@ -79,6 +84,7 @@ export const bundle = async (folder) => {
     write: false,
     allowOverwrite: true,
     nodePaths: /** @type {string[]} */ ([NODE_MODULES]),
+    inject: /** @type {string[]} */ (['./injected.js']),
     // Left for the app's bundler to replace.
     define: { 'process.env.NODE_ENV': 'process.env.NODE_ENV' },
   })
@@ -127,12 +133,14 @@ export const bundle = async (folder) => {
       entryPoints: ['vue.js', 'svelte.js'],
       outdir: '.',
       external: ['vue', 'svelte'],
+      inject: [],
     }),
     build({
       ...common,
       entryPoints: ['server.js', 'backend.js', 'vite.js'],
       outdir: '.',
       platform: 'node',
+      inject: [],
       external: ['./node.cjs', './relaysocket.cjs', 'vite'],
     }),
   ])
