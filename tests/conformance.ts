@@ -12,6 +12,7 @@ import * as inline from '../www/package/entries/inline.js'
 import * as files from '../www/package/files/files.js'
 import * as methods from '../www/package/addons/methods.js'
 import * as node from '../www/package/entries/node.js'
+import * as angular from '../www/package/bindings/angular.js'
 import * as react from '../www/package/bindings/react.js'
 import * as redux from '../www/package/bindings/redux/redux.js'
 import * as server from '../www/package/entries/server.js'
@@ -39,6 +40,7 @@ import type * as indexTypes from '../www/package/types/index.js'
 import type * as inlineTypes from '../www/package/types/inline.js'
 import type * as filesTypes from '../www/package/types/files.js'
 import type * as methodsTypes from '../www/package/types/methods.js'
+import type * as angularTypes from '../www/package/types/angular.js'
 import type * as reactTypes from '../www/package/types/react.js'
 import type * as reduxTypes from '../www/package/types/redux.js'
 import type * as serverTypes from '../www/package/types/server.js'
@@ -69,6 +71,7 @@ type ExceptResults<Declared, Names extends keyof Declared> = Omit<Declared, Name
 /** Has the declared exports and no others, each a function. */
 type Hooks<Source, Declared> = Entry<Source, Record<keyof Declared, (...args: never) => unknown>>
 
+angular satisfies Entry<typeof angular, typeof angularTypes>
 background satisfies Entry<typeof background, typeof backgroundTypes>
 browser satisfies Entry<typeof browser, typeof indexTypes>
 collection satisfies Entry<typeof collection, typeof collectionTypes>

@@ -46,6 +46,12 @@ const LIMITS = [
     limit: 3_000,
     code: `export { ${NODE_HOOKS} } from './${entry}.js'`,
   })),
+  {
+    name: 'angular: a document before its first paint',
+    limit: 12_500,
+    code: `export { avatars, createShared, cursors } from './shared.js'
+      export { injectDocument, sharedSignal, sharedStatus } from './angular.js'`,
+  },
   { name: 'undo', limit: 3_000, code: "export * from './undo.js'" },
   { name: 'text', limit: 14_500, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },

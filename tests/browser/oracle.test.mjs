@@ -19,6 +19,7 @@ for (const [name, file, alias] of [
   ['React 18', 'react.jsx', REACT_18],
   ['React 19', 'react.jsx'],
   ['Solid', 'solid.js'],
+  ['Angular', 'angular.js'],
 ]) {
   it(`${name}: shared state behaves like native state`, async (t) => {
     const module = `export * from './oracle/page.js'; export * from './oracle/${file}'`

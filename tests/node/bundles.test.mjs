@@ -43,6 +43,7 @@ it('entries load only file names that deployed servers know', () => {
     'vue',
     'svelte',
     'solid',
+    'angular',
     'redux',
     'undo',
     'effects',

@@ -77,7 +77,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'yjs.cjs', 'yjs.d.cts', 'yjs.d.ts', 'yjs.js', 'yjs.js.map',
         'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
         'slim.d.ts', 'slim.js', 'shell.cjs', 'socket.io.cjs', 'socket.io.d.cts', 'socket.io.d.ts', 'socket.io.js',
-        'asks.d.ts', 'undo.js', 'undo.d.ts', 'effects.js', 'effects.d.ts', 'devtools.js', 'devtools.d.ts', 'offline.js', 'bindings.js', 'vue.js', 'vue.d.ts', 'svelte.js', 'svelte.d.ts', 'solid.js', 'solid.d.ts', 'timer.js', 'ports.js',
+        'asks.d.ts', 'undo.js', 'undo.d.ts', 'effects.js', 'effects.d.ts', 'devtools.js', 'devtools.d.ts', 'offline.js', 'bindings.js', 'vue.js', 'vue.d.ts', 'svelte.js', 'svelte.d.ts', 'solid.js', 'solid.d.ts', 'angular.js', 'angular.d.ts', 'timer.js', 'ports.js',
         ...['bindings', 'browser', 'conflux', 'devtools', 'effects', 'inline', 'offline', 'redux', 'slim', 'svelte', 'undo', 'vue', 'zustand'].map((name) => `${name}.js.map`),
       ].toSorted())
     })
@@ -93,6 +93,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'conflux-wasm/vue': ['Avatars', 'Cursors', 'fromPinia', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/svelte': ['avatars', 'cursors', 'fromWritables', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/solid': ['avatars', 'cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
+        'conflux-wasm/angular': ['injectDocument', 'sharedPresence', 'sharedSignal', 'sharedStatus', 'withFirstView'],
         'conflux-wasm/redux': ['actionRejected', 'confluxEnhancer', 'createStore', 'invertSync', 'reduxOptions', 'sharedChanged', 'sharedOptions'],
         'conflux-wasm/zustand': ['invertSync', 'shared'],
         'conflux-wasm/shared': ['avatars', 'createShared', 'cursors', 'saveChanges'],
@@ -122,6 +123,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         const stubs = {
           vue: 'computed, customRef, h, onBeforeUnmount, getCurrentInstance, getCurrentScope, onMounted, effectScope, inject, isReactive, isRef, markRaw, reactive, ssrContextKey, toRaw, shallowRef, toValue, triggerRef, watch',
           'solid-js': 'batch, createComputed, createEffect, createMemo, createSignal, on, onCleanup, sharedConfig',
+          '@angular/core': 'DestroyRef, NgZone, computed, effect, inject, signal, untracked',
           svelte: 'onMount, untrack',
           'svelte/store': 'get, toStore',
           'svelte/reactivity': 'createSubscriber',
@@ -134,7 +136,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         const names = {}
         for (const entry of ${JSON.stringify(Object.keys(pinned))}) {
           names[entry] = Object.keys(await import(entry)).sort()
-          if (['/inline', '/slim', '/vue', '/svelte', '/solid', '/devtools', '/history'].some((end) => entry.endsWith(end))) continue
+          if (['/inline', '/slim', '/vue', '/svelte', '/solid', '/angular', '/devtools', '/history'].some((end) => entry.endsWith(end))) continue
           const required = Object.keys(require(entry)).sort()
           if (String(required) !== String(names[entry])) throw new Error(entry + ' requires ' + required)
         }

@@ -243,7 +243,17 @@ const NEW_FUNCTIONS = {
   ],
 }
 
+const ANGULAR_ENTRY = {
+  reason: 'a list has grown',
+  why: 'There is the entry `angular`.',
+  patch: [
+    ['node/package', "'./openapi.json',", "'./openapi.json', './angular',"],
+    ['node/package', "'slim.d.ts',", "'angular.d.ts', 'angular.js', 'slim.d.ts',"],
+  ],
+}
+
 const BEFORE_430E2C1 = [
+  ANGULAR_ENTRY,
   NEW_FUNCTIONS,
   MIGRATION_FILE,
   {
@@ -337,6 +347,7 @@ const outsideTheGate = (...others) => ({
 export const EXCEPTIONS = {
   '430e2c1': [
     ...inAll('0.4.0'),
+    ANGULAR_ENTRY,
     NEW_FUNCTIONS,
     MIGRATION_FILE,
     {

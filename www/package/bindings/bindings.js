@@ -129,12 +129,12 @@ const pending = {
 /**
  * Creates a document without opening it, because a render may be discarded. `retain` opens it, and
  * returns a function that releases it. A history belongs to whoever opened it, and stays open.
- * @type {<Document>(create: () => Document) => { shared: Document, retain: () => () => void }}
+ * @type {<T>(create: () => T, caller?: string) => { shared: T, retain: () => () => void }}
  */
-export const ownDocument = (create) => {
+export const ownDocument = (create, caller = 'useDocument') => {
   const shared = create()
   const retain = isHistory(shared) ? () => () => {} : internalsOf(shared)?.own()
-  if (!retain) throw badArgument('useDocument', 'a function that returns createShared(…)', shared)
+  if (!retain) throw badArgument(caller, 'a function that returns createShared(…)', shared)
   return { shared, retain }
 }
 

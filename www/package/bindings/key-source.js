@@ -6,14 +6,14 @@ import { internalsOf, isHistory, isShared } from '../common/source.js'
 
 /**
  * One key of a document, or of its history.
- * @type {(key: string) => Source}
+ * @type {(key: string, caller?: string) => Source}
  */
-export const keyOf = (key) => {
-  if (typeof key !== 'string') throw badArgument('useShared', 'a key of `initial`', key)
+export const keyOf = (key, caller = 'useShared') => {
+  if (typeof key !== 'string') throw badArgument(caller, 'a key of `initial`', key)
   /** @param {any} shared */
   const read = (shared) => {
     if (isShared(shared) || isHistory(shared)) return shared.get()[key]
-    throw badArgument('useShared', 'the result of createShared() or openHistory()', shared)
+    throw badArgument(caller, 'the result of createShared() or openHistory()', shared)
   }
   return {
     watch(shared, callback) {
