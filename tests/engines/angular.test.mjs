@@ -1,59 +1,147 @@
-// The package in Angular's production build, configured as docs/bundlers.md says.
+// The package in Angular's own build and dev server, as docs/bundlers.md and docs/angular.md say.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { cp, readFile, rm, writeFile } from 'node:fs/promises'
+import { once } from 'node:events'
+import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
+import net from 'node:net'
 import path from 'node:path'
 import { after, it } from 'node:test'
+import { testAngular } from '../browser/angular/cases.mjs'
 import { serve } from '../browser/static.mjs'
-import { launch, openPage } from '../browser/support.mjs'
+import { eventually, launch, openContext, openPage } from '../browser/support.mjs'
 import { packageDir, snippets } from '../node/support.mjs'
+import { answers, block } from '../relay/app-server.mjs'
+import { start } from '../relay/support.mjs'
 
-const folder = path.resolve(packageDir, '../../angular')
+const env = { ...process.env, CI: '1', NG_CLI_ANALYTICS: 'false' }
+const npx = (cwd, ...args) => execFileSync('npx', args, { cwd, encoding: 'utf8', env })
+
+const install = async (name) => {
+  const to = path.resolve(packageDir, '../..', name)
+  await cp(new URL(name, import.meta.url), to, { recursive: true })
+  await rm(path.join(to, 'node_modules/conflux-wasm'), { recursive: true, force: true })
+  npx(to, '--yes', 'pnpm@10', 'install', '--frozen-lockfile', '--config.node-linker=hoisted')
+  return to
+}
+
+const oldest = await install('angular-19')
+const folder = await install('angular')
 const inside = (name) => path.join(folder, name)
-const npx = (...args) =>
-  execFileSync('npx', args, {
-    cwd: folder,
-    encoding: 'utf8',
-    env: { ...process.env, CI: '1', NG_CLI_ANALYTICS: 'false' },
-  })
-
-await cp(new URL('angular', import.meta.url), folder, { recursive: true })
-await rm(inside('node_modules/conflux-wasm'), { recursive: true, force: true })
-npx('--yes', 'pnpm@10', 'install', '--frozen-lockfile', '--config.node-linker=hoisted')
 await cp(packageDir, inside('node_modules/conflux-wasm'), { recursive: true })
 const main = await readFile(inside('main.ts'), 'utf8')
-const { code: asset } = (await snippets('docs/bundlers.md', 'json')).find(
-  ({ name }) => name === 'Angular',
-)
+const asset = await block('bundlers', 'conflux_bg.wasm', 'json')
+const guide = await snippets('docs/angular.md', 'ts')
+const proxy = await block('angular', '/conflux', 'json')
 const browser = await launch()
 after(() => browser.close())
+
+const configure = (options) => {
+  const build = {
+    builder: '@angular/build:application',
+    options: { index: 'index.html', assets: [JSON.parse(asset)], ...options },
+    configurations: { development: { optimization: false } },
+  }
+  const serve = {
+    builder: '@angular/build:dev-server',
+    options: { buildTarget: 'notes:build:development' },
+  }
+  const notes = { projectType: 'application', root: '', architect: { build, serve } }
+  // The dev server prebundles packages only with its cache, which is off in CI by default.
+  const cli = { cache: { environment: 'all' } }
+  return writeFile(inside('angular.json'), JSON.stringify({ version: 1, cli, projects: { notes } }))
+}
+
+const freePort = async () => {
+  const server = net.createServer().listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const { port } = server.address()
+  await once(server.close(), 'close')
+  return port
+}
+
+/** Writes the guide's files, starts its server with empty rooms, and returns the server's origin. */
+const startGuide = async (t, polyfills) => {
+  const port = await freePort()
+  for (const name of ['conflux-data', '.angular'])
+    await rm(inside(name), { recursive: true, force: true })
+  await mkdir(inside('src/app'), { recursive: true })
+  for (const { code } of guide)
+    await writeFile(inside(/^\/\/ (.*)/.exec(code)[1]), code.replace('4000', port))
+  await writeFile(inside('proxy.conf.json'), proxy.replace('4000', port))
+  await configure({ browser: 'src/main.ts', tsConfig: 'tsconfig.guide.json', polyfills })
+  const options = { cwd: folder, env, killSignal: 'SIGTERM' }
+  start(t, 'node_modules/.bin/tsx', ['rooms.mts'], options)
+  await answers(`http://127.0.0.1:${port}`)
+  return `http://127.0.0.1:${port}`
+}
+
+const useNotes = async (t, origin) => {
+  const warnings = []
+  const visit = async (address) => {
+    const page = await openPage(await openContext(t, browser), address)
+    page.on('console', (it) => /^conflux:|NG0/.test(it.text()) && warnings.push(it.text()))
+    return page
+  }
+  const has = (page, field, text) =>
+    eventually(page, `document.querySelector('${field}')?.value === '${text}'`)
+  const [ann, bob] = [await visit(origin), await visit(origin)]
+  await ann.getByLabel('Title').fill('Shopping')
+  await has(bob, 'input', 'Shopping')
+  await bob.getByText('Add a note').click()
+  await ann.getByText('Empty note').click()
+  await ann.getByLabel('Note').pressSequentially('milk')
+  await bob.getByText('milk').waitFor()
+
+  // A new browser has no copy of the note, so the route must wait for it.
+  const carl = await visit(ann.url())
+  await has(carl, 'textarea', 'milk')
+  await carl.getByLabel('Note').press('Home')
+  await carl.keyboard.type('oat ')
+  await has(ann, 'textarea', 'oat milk')
+  await ann.keyboard.type('!')
+  await has(carl, 'textarea', 'oat milk!')
+  await carl.goto(`${origin}/notes/missing`)
+  await carl.getByText('oat milk!').waitFor()
+  assert.equal(carl.url(), `${origin}/`)
+  for (const page of [ann, bob, carl]) await page.evaluate('app.whenStable()')
+  assert.deepEqual(warnings, [])
+}
 
 for (const [entry, polyfills] of [
   ['conflux-wasm', []],
   ['conflux-wasm/inline', ['zone.js']],
 ]) {
-  it(`${entry} works ${polyfills.length ? 'with' : 'without'} zone.js`, async (t) => {
-    const options = {
-      browser: 'main.ts',
-      index: 'index.html',
-      tsConfig: 'tsconfig.json',
-      outputPath: 'dist',
-      assets: [JSON.parse(asset)],
-      polyfills,
-    }
-    const app = {
-      projectType: 'application',
-      root: '',
-      architect: { build: { builder: '@angular/build:application', options } },
-    }
-    await writeFile(inside('angular.json'), JSON.stringify({ version: 1, projects: { app } }))
+  const zone = `${polyfills.length ? 'with' : 'without'} zone.js`
+  it(`${entry} works ${zone}`, async (t) => {
+    await configure({ browser: 'main.ts', tsConfig: 'tsconfig.json', polyfills })
     await writeFile(inside('main.ts'), main.replace('conflux-wasm', entry))
-    npx('ng', 'build')
-    const origin = await serve(t, inside('dist/browser'))
-    const page = await openPage(await browser.newContext(), `${origin}/index.html`)
+    npx(folder, 'ng', 'build')
+    const origin = await serve(t, inside('dist/notes/browser'))
+    const page = await openPage(await openContext(t, browser), `${origin}/index.html`)
     await page.getByText('state 0').click()
     await page.getByText('state 7').waitFor()
     for (const worker of ['timer.js', 'ports.js'])
       assert.ok((await fetch(`${origin}/${worker}`)).ok)
   })
+
+  it(`the guide works after \`ng build\`, ${zone}`, async (t) => {
+    const origin = await startGuide(t, polyfills)
+    npx(folder, 'ng', 'build')
+    await useNotes(t, origin)
+  })
+
+  it(`the guide works in \`ng serve\`, ${zone}`, async (t) => {
+    await startGuide(t, polyfills)
+    const port = await freePort()
+    const args = `serve --proxy-config proxy.conf.json --host 127.0.0.1 --port ${port}`.split(' ')
+    await start(t, 'node_modules/.bin/ng', args, { cwd: folder, env }).logged(/Local:/)
+    await useNotes(t, `http://127.0.0.1:${port}`)
+  })
 }
+
+it('a server renders a first view, and opens nothing', () => {
+  const html = execFileSync(process.execPath, ['render.mjs'], { cwd: folder, encoding: 'utf8' })
+  assert.match(html, />Shopping 0 false 0</)
+})
+
+testAngular('19', browser, oldest)

@@ -46,8 +46,8 @@ const extractExamples = (page) => {
 }
 const docs = readdirSync('docs').map((name) => `docs/${name}`)
 for (const page of [...docs, 'README.md', 'www/package/README.md']) {
-  // The code of these two pages is a project with its own type check.
-  if (page.endsWith('.md') && !/\/(nextjs|tutorial)\./.test(page)) extractExamples(page)
+  // The code of each of these pages is a project with its own type check.
+  if (page.endsWith('.md') && !/\/(angular|nextjs|tutorial)\./.test(page)) extractExamples(page)
 }
 
 export const run = (script, ...args) => {
