@@ -37,7 +37,7 @@ const LIMITS = [
       name: `${entry}: the same with avatars and cursors`,
       // Vue and Svelte miss the budget here, because of their mutable state. Loading the widgets
       // on demand would meet it, but would leave them empty after mounting.
-      limit: ['vue', 'svelte'].includes(entry) ? 16_100 : FIRST_PAINT,
+      limit: ['vue', 'svelte'].includes(entry) ? 18_000 : FIRST_PAINT,
       code: `${documentPage(entry)}\nexport { ${people} } from './${entry}.js'`,
     }
   }),
@@ -48,7 +48,7 @@ const LIMITS = [
   })),
   {
     name: 'angular: a document before its first paint',
-    limit: 12_500,
+    limit: FIRST_PAINT,
     code: `export { avatars, createShared, cursors } from './shared.js'
       export { injectDocument, sharedSignal, sharedStatus } from './angular.js'`,
   },

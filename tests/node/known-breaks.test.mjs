@@ -135,18 +135,6 @@ it('a card that is held by its id is saved after it was replaced with a copy', a
   assert.deepEqual(bob.get().cards, [{ id: 'a', text: 'typed', done: true }])
 })
 
-it('a listener reads the current value of a Vue ref with `get()`', async (t) => {
-  const { ann } = await openDocuments(t, { initial: { title: '' } })
-  const seen = new Set()
-  ann.subscribe(() => seen.add(ann.get().title))
-  const title = useShared(ann, 'title')
-  for (const text of ['one', 'two']) {
-    title.value = text
-    await settle(ann)
-  }
-  assert.deepEqual([...seen], ['one', 'two'])
-})
-
 for (const library of ['redux', 'zustand']) {
   it(`${library}: a new device adds its saved rows, and not its default row with a random id`, async (t) => {
     const channel = { name: 'memory', room: randomUUID() }

@@ -1,6 +1,6 @@
 // Angular signals for documents. They take a document, or a function that returns one.
 import { DestroyRef, NgZone, computed, effect, inject, signal, untracked } from '@angular/core'
-import { hooksFor, internalsOf, keyOf, ownDocument } from './bindings.js'
+import { hooksFor, internalsOf, keyOf, ownDocument, subscribeTo } from './bindings.js'
 
 export { withFirstView } from './bindings.js'
 
@@ -26,19 +26,13 @@ const counters = new WeakMap()
  */
 const increment = (changes) => untracked(() => changes.update((count) => count + 1))
 
-/** @type {(from: object, watch: Watch) => void} */
+/** @type {(from: any, watch: Watch) => void} */
 const track = (from, watch) => {
   const document = /** @type {any} */ (internalsOf(from)?.document)
   const owner = document ?? from
   const known = counters.get(owner) ?? new Map()
-  if (document && known.size === 0) {
-    // The app's listeners must read current values, even those that have subscribed earlier.
-    const { batch } = document
-    document.batch = (/** @type {() => void} */ run) => {
-      known.forEach(increment)
-      batch(run)
-    }
-  }
+  // First, so that the app's listeners read current values, even if they have subscribed earlier.
+  if (document && known.size === 0) subscribeTo(from, () => known.forEach(increment), 'first')
   if (!known.has(watch)) {
     const changes = signal(0)
     untracked(() => watch(from, () => increment(changes)))
@@ -71,13 +65,10 @@ export const sharedStatus = (/** @type {unknown} */ from) => /** @type {any} */ 
 /** @type {typeof api.sharedPresence} */
 export const sharedPresence = (from) => /** @type {any} */ (usePresence(from))
 
-/** @type {Watch} */
-const watchAllKeys = (shared, callback) => shared.subscribe(callback)
-
 /** @type {typeof api.sharedSignal} */
 export const sharedSignal = (shared, key) => {
   const current = computed(() => now(shared))
-  const source = { ...keyOf(key, 'sharedSignal'), watch: watchAllKeys }
+  const source = { ...keyOf(key, 'sharedSignal'), watch: subscribeTo }
   const value = /** @type {Signal<any>} */ (signalOf(current, source))
   const latest = () => untracked(() => source.read(current()))
   /** @param {unknown} next */

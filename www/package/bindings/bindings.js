@@ -2,9 +2,16 @@
 // document, and the memoizing of selections.
 import { hostOf } from '../common/host-of.js'
 import { badArgument } from '../common/options.js'
-import { internalsOf, isHistory, isShared, nodeOf, watchPresence } from '../common/source.js'
+import {
+  internalsOf,
+  isHistory,
+  isShared,
+  nodeOf,
+  subscribeTo,
+  watchPresence,
+} from '../common/source.js'
 
-export { internalsOf }
+export { internalsOf, subscribeTo }
 export { acquire } from '../common/release.js'
 export { withFirstView } from './first-view.js'
 export { keyOf } from './key-source.js'
@@ -41,11 +48,7 @@ const rendered = (what, watch, read) => ({
   },
 })
 
-const committed = rendered(
-  'state',
-  (node, callback) => node.subscribe(callback),
-  (node) => node.getState(),
-)
+const committed = rendered('state', subscribeTo, (node) => node.getState())
 const provisional = rendered(
   'state',
   (node, callback) => {
@@ -95,7 +98,7 @@ const nodeStatus = rendered(
  * @type {Source}
  */
 const ownStatus = {
-  watch: (owner, callback) => owner.subscribe(callback),
+  watch: subscribeTo,
   read: (owner) => owner.status(),
   first: (owner) => internalsOf(owner)?.first.status ?? owner.status(),
 }
@@ -121,7 +124,7 @@ const presence = {
 /** @type {Source} */
 const pending = {
   watch: (source, callback) =>
-    isShared(source) ? source.subscribe(callback) : source.on('pending', callback),
+    isShared(source) ? subscribeTo(source, callback) : source.on('pending', callback),
   read: (node) => node.status().pending,
   first: () => 0,
 }

@@ -1,6 +1,6 @@
 // The source that `useShared` reads.
 import { badArgument } from '../common/options.js'
-import { internalsOf, isHistory, isShared } from '../common/source.js'
+import { internalsOf, isHistory, isShared, subscribeTo } from '../common/source.js'
 
 /** @import { Source } from './bindings.js' */
 
@@ -18,7 +18,7 @@ export const keyOf = (key, caller = 'useShared') => {
   return {
     watch(shared, callback) {
       let last = shared.get()[key]
-      return shared.subscribe(() => Object.is(last, (last = shared.get()[key])) || callback())
+      return subscribeTo(shared, () => Object.is(last, (last = shared.get()[key])) || callback())
     },
     read,
     first: (shared) =>

@@ -57,7 +57,7 @@ const externalStore = (shared, { watch, read, first }, onEdit) => {
     // A component in a hidden Activity was unsubscribed, and may have missed changes.
     onChange()
     return watch(shared, () => {
-      if (!internalsOf(shared)?.document.isEditing) onChange()
+      if (!internalsOf(shared)?.document.listeners.isEditing) onChange()
       else if (hasChanged()) edit({ value: latest, base: external })
     })
   }

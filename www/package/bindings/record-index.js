@@ -2,12 +2,13 @@
 // versions.
 import { differenceOf, keysOf } from '../sync/data/difference.js'
 import { isPlain, isSameKind } from '../sync/data/values.js'
+import { itemId } from '../sync/data/item-identity.js'
 
 /** @type {(a: unknown[], b: unknown[]) => boolean} */
 const isSameList = (a, b) => a === b || (a.length === b.length && a.every((it, i) => it === b[i]))
 
 export class RecordIndex {
-  #idName
+  #scope
   /** @type {any} */ #value
   /** @type {Map<unknown, unknown>} */
   #records = new Map()
@@ -22,9 +23,9 @@ export class RecordIndex {
    */
   changed
 
-  /** @param {string} idName */
-  constructor(idName) {
-    this.#idName = idName
+  /** @param {import('../sync/data/scope.js').Scope} scope */
+  constructor(scope) {
+    this.#scope = scope
   }
 
   /** Returns the same array until an id is added, removed or moved. */
@@ -76,7 +77,7 @@ export class RecordIndex {
 
   /** @type {(record: any, key: unknown) => unknown} */
   #idOf(record, key) {
-    return Array.isArray(this.#value) ? record?.[this.#idName] : key
+    return Array.isArray(this.#value) ? itemId(record, this.#scope) : key
   }
 
   /** @type {(value: any) => [id: unknown, record: unknown][]} */

@@ -1,7 +1,7 @@
 // The records under one key of a document, by id, for `useSharedIds` and `useSharedItem`. All rows
 // share one index and one subscription, so an edit notifies only the row that shows it.
 import { call } from '../common/errors.js'
-import { DOCUMENT, internalsOf } from '../common/source.js'
+import { scopeOf } from '../sync/data/item-identity.js'
 import { keyOf } from './key-source.js'
 import { RecordIndex } from './record-index.js'
 
@@ -27,15 +27,12 @@ class Records {
    * @param {Source} source The key's whole value.
    */
   constructor(shared, key, source) {
-    // A history has no options, so use the rules of the document that it was opened for.
-    const rules = internalsOf(Reflect.get(shared, DOCUMENT) ?? shared)?.options.merge
-    const [, rule] = Object.entries(Object(rules)).find(([path]) => [key, '*'].includes(path)) ?? []
-    const idName = typeof rule === 'string' ? rule : 'id'
+    const scope = scopeOf(shared, [key])
     this.#shared = shared
     this.#key = key
     this.#source = source
-    this.#index = new RecordIndex(idName)
-    this.#first = new RecordIndex(idName)
+    this.#index = new RecordIndex(scope)
+    this.#first = new RecordIndex(scope)
   }
 
   get current() {

@@ -51,7 +51,7 @@ const useSource = (node, source, selector, isEqual, without) => {
       // Update all hooks of a document in one batch. Otherwise an effect would see one hook's new
       // value beside another hook's old value.
       const document = internalsOf(one)?.document
-      if (document) Object.assign(document, { batch })
+      if (document) Object.assign(document.listeners, { batch })
       if (one) onCleanup(source.watch(one, (isRepeat) => (isRepeat === true ? repeat() : change())))
       change()
     }),

@@ -4,21 +4,32 @@
 import * as vue from 'vue'
 import { fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
-import { isContainer, isSameKind, own, pick } from '../sync/data/values.js'
-import { recordsById } from './mutable/removed-items.js'
+import { ON_ATTACH } from '../common/source.js'
+import { isContainer, isSameKind, pick } from '../sync/data/values.js'
+import { findMoved, matchParts, recordsById, scopeOf } from '../sync/data/item-identity.js'
 import { StoreCopies, copyWith, isMutable, isShallowEqual } from './mutable/store-copies.js'
 import { batch } from './vue-shared.js'
 
 /** @import * as api from '../types/vue.js' */
+/** @import { Scope } from '../sync/data/scope.js' */
+/** @import { Match } from '../sync/data/item-identity.js' */
 
 /**
  * The object and key through which a property can be written. A store may expose a ref as
  * `readonly`, so that only its actions change it.
  * @type {(object: any, key: string) => [any, string]}
  */
-const placeOf = (object, key) => {
+const slotOf = (object, key) => {
   const slot = vue.toRaw(object)[key]
   return vue.isRef(slot) && vue.isProxy(slot) ? [vue.toRaw(slot), 'value'] : [object, key]
+}
+
+/** @type {(object: any, key: any) => unknown} */
+const partOf = (object, key) => {
+  if (object instanceof Map) return object.get(key)
+  if (!object || !Object.hasOwn(object, key)) return undefined
+  const [holder, name] = slotOf(object, key)
+  return holder[name]
 }
 
 /**
@@ -44,7 +55,7 @@ const refill = (target, source) => {
   if (Array.isArray(source)) target.length = Math.min(target.length, source.length)
   else for (const key of Object.keys(target)) if (!Object.hasOwn(source, key)) delete target[key]
   for (const [key, part] of Object.entries(source)) {
-    const [holder, name] = placeOf(target, key)
+    const [holder, name] = slotOf(target, key)
     holder[name] = part
   }
 }
@@ -71,7 +82,8 @@ const asStored = (value) =>
 /** Applies one change of the data to a store's objects. */
 class Patch {
   #copies
-  #records
+  #findRecords
+  /** @type {Map<unknown, object[]>[] | undefined} */ #records
   /**
    * The store may have one object in two places whose data now differs, so each object is reused
    * only once.
@@ -82,32 +94,35 @@ class Patch {
    * @param {StoreCopies} copies
    * @param {object} before
    * @param {object} after
+   * @param {Scope} scope
    */
-  constructor(copies, before, after) {
+  constructor(copies, before, after, scope) {
     this.#copies = copies
-    this.#records = [before, after].map((state) => recordsById(state, ({ id }) => id))
+    this.#findRecords = () => [before, after].map((state) => recordsById(state, scope))
   }
 
   /**
    * Returns the store's value for `data`, in the place that has `old`.
    * @param {any} old
    * @param {any} data
+   * @param {Match} match
    * @param {boolean} [isFixed] `old` cannot be replaced.
    * @returns {any}
    */
-  apply(old, data, isFixed) {
+  apply(old, data, match, isFixed) {
     if (!isMutable(data)) return data
     if (vue.isReadonly(old)) {
       const inner = writable(old)
-      const value = this.apply(inner, data, isFixed)
+      const value = this.apply(inner, data, match, isFixed)
       return value === inner
         ? old
         : (vue.isShallow(old) ? vue.shallowReadonly : vue.readonly)(value)
     }
-    const found = isFixed || old?.id === data.id ? old : this.#findMoved(data.id)
+    const stays = isFixed || 'source' in match || !isContainer(data)
+    const found = stays ? old : this.#findMoved(data, match.id ?? data)
     const known = isSameType(data, found) && !this.#used.has(found) ? found : undefined
     this.#used.add(known)
-    const parts = this.#applyToParts(known, data)
+    const parts = this.#applyToParts(known, data, match.scope)
     let value = known
     if (!known || !isShallowEqual(known, parts)) {
       const isWritable = vue.isReactive(known) && Object.isExtensible(known)
@@ -121,38 +136,30 @@ class Patch {
 
   /**
    * A copy of `data` that has the store's value for each part.
-   * @type {(known: any, data: any) => any}
+   * @type {(known: any, data: any, scope: Scope) => any}
    */
-  #applyToParts(known, data) {
+  #applyToParts(known, data, scope) {
     if (data instanceof Set) return copyWith(data, (part) => writable(this.#copies.toValue(part)))
-    const matcher = Array.isArray(data) && this.#matcher(known ?? [], data)
+    /** @param {unknown} value */
+    const dataOf = (value) => this.#copies.lastData(value) ?? value
+    const [before, after] = [Array.isArray(known) ? known.map(dataOf) : dataOf(known), data].map(
+      (it) => (it instanceof Map ? Object.fromEntries(it) : it),
+    )
+    const matchOf = matchParts(before, after, scope)
     return copyWith(data, (part, key) => {
-      if (matcher) return this.apply(matcher(part, key), part)
-      if (data instanceof Map) return this.apply(known?.get(key), part)
-      if (own(known, key) === undefined) return this.apply(undefined, part)
-      const [holder, name] = placeOf(known, key)
-      return this.apply(holder[name], part)
+      if (!isMutable(part)) return part
+      const match = matchOf(key)
+      const isItem = Array.isArray(data) && isContainer(part)
+      return this.apply(partOf(known, isItem ? match.source : key), part, match)
     })
   }
 
-  /** @param {unknown} id */
-  #findMoved(id) {
-    const [old = [], next = []] = this.#records.map((byId) => byId.get(id))
-    const isUnique = id !== undefined && old.length === 1 && next.length === 1
-    return isUnique && writable(this.#copies.lastValue(old[0]))
-  }
-
-  /**
-   * Finds a list's item for new data: by id, or because it is unchanged, or else by its place.
-   * @type {(list: any[], data: any[]) => (item: any, index: number) => unknown}
-   */
-  #matcher(list, data) {
-    const copies = this.#copies
-    const items = new Map(list.map((item) => [item?.id ?? copies.lastData(item), item]))
-    const kept = new Set(data)
-    return (item, index) =>
-      items.get(item?.id ?? item) ??
-      (item?.id === undefined ? !kept.has(copies.lastData(list[index])) && list[index] : undefined)
+  /** @type {(data: object, id: unknown) => unknown} */
+  #findMoved(data, id) {
+    const [old = [], next = []] = (this.#records ??= this.#findRecords()).map((it) => it.get(id))
+    // With one more of them, it is a copy, and the original is still in its place.
+    const moved = next.length <= old.length && findMoved(old, data, () => next)
+    return moved && writable(this.#copies.lastValue(moved))
   }
 }
 
@@ -162,19 +169,25 @@ export const fromPinia = (store) => {
     throw badArgument('fromPinia', 'a store, as in useTodos()', store)
   const copies = new StoreCopies(vue.toRaw)
   const state = vue.effectScope(true).run(() => vue.computed(() => copies.toData(store.$state)))
+  let scope = scopeOf({})
+  /** @type {(shared: unknown, name: string) => void} */
+  const useRules = (shared, name) => void (scope = scopeOf(shared, [name]))
   return {
+    ...{ [ON_ATTACH]: useRules },
     source: store,
     getState: () => state?.value,
     setState(changes) {
-      const patch = new Patch(copies, pick(state?.value, Object.keys(changes)), changes)
+      const before = pick(state?.value, Object.keys(changes))
+      const patch = new Patch(copies, before, changes, scope)
+      const matchOf = matchParts(before, changes, scope)
       /** @type {string[]} */
       const refused = []
       batch(() => {
         for (const [key, data] of Object.entries(changes)) {
-          const [holder, name] = placeOf(store.$state, key)
+          const [holder, name] = slotOf(store.$state, key)
           // A setup store cannot replace a `reactive` object.
           const isFixed = vue.isReactive(Object(vue.toRaw(store))[key])
-          const value = patch.apply(holder[name], data, isFixed)
+          const value = patch.apply(holder[name], data, matchOf(key), isFixed)
           if (!isFixed) holder[name] = value
           else if (value !== holder[name]) refused.push(key)
         }

@@ -1,5 +1,14 @@
 // Vue's `useShared`.
-import { computed, customRef, markRaw, reactive, shallowRef, toValue } from 'vue'
+import {
+  computed,
+  customRef,
+  effectScope,
+  markRaw,
+  reactive,
+  shallowRef,
+  toValue,
+  watch,
+} from 'vue'
 import { keyOf } from './key-source.js'
 import { MutableState, mutableStateOf } from './mutable/mutable-state.js'
 import { TOUCH } from './mutable/traps.js'
@@ -8,6 +17,9 @@ import { afterMount, isHydrating } from './vue-lifecycle.js'
 /** @import * as api from '../types/vue.js' */
 /** @import { Reactivity } from './mutable/mutable-state.js' */
 
+/** @type {{ push(run: () => void): void } | undefined} */
+let batchList
+
 /**
  * Vue has no `batch`, but it neither tracks reads nor runs watchers during a list's `push`.
  * @param {() => void} run
@@ -15,15 +27,15 @@ import { afterMount, isHydrating } from './vue-lifecycle.js'
 export const batch = (run) => {
   /** @type {unknown[]} */
   const errors = []
-  const push = () => {
+  batchList ??= reactive(Object.assign([], { push: (/** @type {any} */ step) => step() }))
+  batchList.push(() => {
     try {
       run()
     } catch (error) {
       // Throw later. If the error passed through `push`, Vue would never end its batch.
       errors.push(error)
     }
-  }
-  reactive(Object.assign([], { push })).push()
+  })
   if (errors.length > 0) throw errors[0]
 }
 
@@ -34,7 +46,12 @@ export const batch = (run) => {
 const vue = {
   wrap: reactive,
   markRaw,
-  trigger: ({ proxy }, key) => (reactive(proxy)[key] = TOUCH),
+  trigger: ({ exposed }, key) => (exposed[key] = TOUCH),
+  afterTrigger({ exposed }, key, run) {
+    const scope = effectScope(true)
+    const once = () => (scope.stop(), run())
+    scope.run(() => watch(() => [key in exposed], once, { flush: 'sync' }))
+  },
   batch,
   states: /* @__PURE__ */ new WeakMap(),
 }

@@ -7,9 +7,10 @@
 /**
  * @typedef {object} Internals
  * @property {SharedOptions<any>} options
+ * @property {Pick<Shared<any>, 'get' | 'set' | 'subscribe'>} access The handle's own functions.
  * @property {{
  *   reject(error: ConfluxError, change: {}): void,
- *   isEditing?: boolean,
+ *   listeners: { isEditing: boolean },
  * }} document The document, which all its handles share.
  * @property {{ state: object, status: SharedStatus }} first What a server renders.
  * @property {{ view?: unknown }} [rendered] The first view of `withFirstView`.
@@ -21,6 +22,9 @@
 export const INTERNALS = Symbol.for('conflux.shared')
 /** Under this key, a history stores the node or document that it was opened for. */
 export const DOCUMENT = /* @__PURE__ */ Symbol.for('conflux.document')
+
+/** Under this key, a store's adapter may have a function that `attach` calls with its arguments. */
+export const ON_ATTACH = /* @__PURE__ */ Symbol.for('conflux.onAttach')
 
 /** @type {(value: any) => Internals | undefined} */
 export const internalsOf = (value) => value?.[INTERNALS]
@@ -36,6 +40,27 @@ export const isShared = (value) => internalsOf(value) !== undefined
  * @param {any} value
  */
 export const isHistory = (value) => Boolean(value?.goTo)
+
+/**
+ * Whether this is a document's handle, and not a wrapper or mock that reads or writes differently.
+ * @param {any} source
+ */
+export const isUnwrapped = (source) => {
+  const { get, set, subscribe } = Object(internalsOf(source)?.access)
+  return source.get === get && source.set === set && source.subscribe === subscribe
+}
+
+/**
+ * When a document calls a listener. With `write`, as for an app's listeners, it is called for each
+ * write. With `first`, it is called before those. With `version`, it is called only once for the
+ * writes that a handler has staged (mutation-writer.js), so it may read the state at no extra cost.
+ * @typedef {'first' | 'write' | 'version'} Timing
+ */
+export const TIMING = /* @__PURE__ */ Symbol.for('conflux.timing')
+
+/** @type {(source: { subscribe: Function }, callback: () => void, timing?: Timing) => () => void} */
+export const subscribeTo = (source, callback, timing = 'version') =>
+  source.subscribe(Object.assign(() => callback(), { [TIMING]: timing }))
 
 /** @type {(source: unknown) => AnyNode | undefined} */
 export const nodeOf = (source) =>
@@ -59,7 +84,9 @@ export const followNode = (source, start) => {
     stop = next && start(next)
   }
   switchTo(nodeOf(source))
-  const unsubscribe = isShared(source) ? source.subscribe(() => switchTo(source.node)) : undefined
+  const unsubscribe = isShared(source)
+    ? subscribeTo(source, () => switchTo(source.node))
+    : undefined
   return () => {
     unsubscribe?.()
     switchTo(undefined)

@@ -2,7 +2,7 @@
 import { call, fail, withApplied } from '../common/errors.js'
 import { hostOf } from '../common/host-of.js'
 import { badArgument } from '../common/options.js'
-import { DOCUMENT, followNode, isShared } from '../common/source.js'
+import { TIMING, DOCUMENT, followNode, isShared } from '../common/source.js'
 import { Exactness } from './exactness.js'
 import { Recorder } from './recorder.js'
 import { Replay } from './replay.js'
@@ -274,7 +274,8 @@ class History {
   subscribe = (callback) => {
     if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
     const listener = { callback }
-    this.#listeners.add(listener)
+    if (Reflect.get(callback, TIMING) !== 'first') this.#listeners.add(listener)
+    else this.#listeners = new Set([listener, ...this.#listeners])
     return () => void this.#listeners.delete(listener)
   }
 

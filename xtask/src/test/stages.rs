@@ -47,7 +47,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 26] = [
+const SEEDS: [(&str, &str); 27] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -62,6 +62,7 @@ const SEEDS: [(&str, &str); 26] = [
     ("browser/ordinary-fields.", "5"),
     ("node/grids.", "150"),
     ("mutable-state.", "30"),
+    ("mutation-loops.", "30"),
     ("gesture-undo.", "30"),
     ("text-random.", "10"),
     ("migration-random.", "200"),

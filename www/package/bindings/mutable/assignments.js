@@ -12,7 +12,7 @@ import { toData } from '../../sync/data/without-proxies.js'
 const shallowCopy = (value) => map(value, (part) => part)
 
 /** @param {Branch} branch */
-const isInList = ({ parent }) => Array.isArray(parent?.data)
+const isInList = ({ parent }) => Boolean(parent?.isList)
 
 export class Assignments {
   #state
@@ -48,6 +48,7 @@ export class Assignments {
   adopt(branch, keys) {
     const queue = [{ parent: branch, keys }]
     for (const { parent, keys } of queue) {
+      parent.markChanged(keys)
       for (const key of keys) {
         const part = this.#place(parent, key)
         if (!part?.hasForeignParts) continue
@@ -56,7 +57,6 @@ export class Assignments {
         queue.push({ parent: part, keys: Object.keys(part.parts) })
       }
     }
-    for (const { parent, keys } of queue.slice(1).reverse()) parent.rebuild(keys)
   }
 
   /**
@@ -120,9 +120,11 @@ export class Assignments {
   /**
    * Turns a copy into a move once its original has left the document, as after `done.push(card)`
    * and then `todo.splice(index, 1)`, or after a swap.
+   * @param {boolean} hasRemoved Whether the last write has removed or replaced a branch.
    */
-  finishMoves() {
+  finishMoves(hasRemoved) {
     const state = this.#state
+    if (this.#copies.size === 0 || (!hasRemoved && this.#moved.size === 0)) return
     // An item that the handler has put both into a property and into a list belongs in the list.
     for (const { original, copy } of this.#moved.size > 0 ? this.#copies : []) {
       const { parent, key, data } = original

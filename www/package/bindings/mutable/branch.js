@@ -1,5 +1,8 @@
 // One object or list of a document, with an identity that outlasts its immutable versions.
 import { isContainer, map } from '../../sync/data/values.js'
+import { placeOf } from '../../sync/data/item-identity.js'
+
+/** @import { Place } from '../../sync/data/item-identity.js' */
 
 /** Stands for the set of an object's keys, where a key is tracked or has changed. */
 export const KEYS = /* @__PURE__ */ Symbol()
@@ -12,9 +15,24 @@ export const partOf = (data) => (isContainer(data) ? new Branch(data) : data)
 
 export class Branch {
   /** @type {any} */ #parts
+  /** @type {any} */ #data
+  /**
+   * The keys whose parts may differ from `#data`.
+   * @type {Set<any> | undefined}
+   */
+  #changed
+  /**
+   * A private copy of a list's data, because the app may sort `#data` in place.
+   * @type {unknown[] | undefined}
+   */
+  #items
+  /** The place of a root: the document, or a branch where it was removed. */
+  ownPlace = /** @type {Place | undefined} */ (undefined)
   /** @type {Branch | undefined} */ parent
   /** @type {any} */ key
   /** @type {any} */ proxy
+  /** @type {any} What the app sees: the proxy, or the framework's own around it. */
+  exposed
   /** @type {Record<string, (...args: any[]) => unknown> | undefined} */ traps
   /**
    * The object that the app has assigned, if this branch is a copy of one.
@@ -38,13 +56,54 @@ export class Branch {
    * @param {any} [parts]
    */
   constructor(data, parts) {
-    this.data = data
+    this.#data = data
     this.#parts = parts
+    this.isList = Array.isArray(data)
+  }
+
+  /** The current version. It is built when it is read, so that a write does not copy its list. */
+  get data() {
+    if (this.#changed) this.#data = this.#build([...this.#changed])
+    this.#changed = undefined
+    return this.#data
+  }
+
+  set data(data) {
+    this.#data = data
+    this.#items = undefined
+  }
+
+  /**
+   * Reads the last version without building a new one.
+   * @param {PropertyKey} key
+   */
+  peek(key) {
+    return this.#data[key]
   }
 
   /** A mutable, shallow copy of `data`, with a branch for each object or list. */
   get parts() {
     return (this.#parts ??= map(this.data, (data, key) => this.#own(key, partOf(data))))
+  }
+
+  /** False while the app can hold nothing inside this branch. */
+  get hasParts() {
+    return this.#parts !== undefined
+  }
+
+  /** @type {(change: (part: unknown) => unknown) => any} */
+  mapParts(change) {
+    return this.isList ? this.parts.map(change) : map(this.parts, change)
+  }
+
+  /** @returns {Place} */
+  get place() {
+    return this.parent ? this.placeIn(this.parent) : /** @type {Place} */ (this.ownPlace)
+  }
+
+  /** @param {Branch} parent */
+  placeIn({ place, parts }) {
+    return placeOf(place.scope, parts, this.key, this.#parts ?? this.#data)
   }
 
   /**
@@ -53,6 +112,10 @@ export class Branch {
    */
   get path() {
     return [this, ...(this.parent?.path ?? [])]
+  }
+
+  get ids() {
+    return this.path.map(({ place }) => place.id)
   }
 
   /** @returns {Branch} */
@@ -89,25 +152,23 @@ export class Branch {
     return this
   }
 
-  /**
-   * Makes a new version of `data` if the parts at these keys have changed. Returns whether it has
-   * made one.
-   * @param {any[]} keys
-   */
-  rebuild(keys) {
-    const { data, parts } = this
+  /** @param {any[]} keys */
+  markChanged(keys) {
+    for (const key of keys) (this.#changed ??= new Set()).add(key)
+    this.parent?.markChanged([this.key])
+  }
+
+  /** @param {any[]} keys */
+  #build(keys) {
+    const [data, parts] = [this.#data, this.parts]
     const isSame = keys.every(
       (key) => Object.is(dataOf(parts[key]), data[key]) && key in parts === key in data,
     )
-    if (isSame) return false
-    // A list is not copied from `data`, because the app may have sorted that in place.
-    if (Array.isArray(parts)) this.data = parts.map(dataOf)
-    else {
-      this.data = { ...data }
-      for (const key of keys)
-        if (Object.hasOwn(parts, key)) this.data[key] = dataOf(parts[key])
-        else delete this.data[key]
-    }
-    return true
+    if (isSame) return data
+    const copy = this.isList ? (this.#items ??= this.mapParts(dataOf)) : { ...data }
+    for (const key of keys)
+      if (Object.hasOwn(parts, key)) copy[key] = dataOf(parts[key])
+      else delete copy[key]
+    return this.isList ? copy.slice() : copy
   }
 }

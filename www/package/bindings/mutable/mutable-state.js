@@ -1,14 +1,14 @@
 // A document as mutable objects, so that `cards.push(card)`, `v-model="card.title"` and
-// `bind:value={card.title}` work. Each mutation sets a new immutable state.
+// `bind:value={card.title}` work. Each mutation is an edit of the document.
 //
 // All hooks of a document share one tree of branches, and each branch has one proxy.
-import { internalsOf } from '../../common/source.js'
+import { internalsOf, isUnwrapped, subscribeTo } from '../../common/source.js'
+import { scopeOf } from '../../sync/data/item-identity.js'
+import { MutationWriter } from '../../sync/document/mutation-writer.js'
 import { Assignments } from './assignments.js'
-import { Branch, KEYS } from './branch.js'
-import { follow } from './follow.js'
-import { RemovedItems } from './removed-items.js'
+import { BranchUpdates } from './branch-updates.js'
+import { Branch, KEYS, dataOf } from './branch.js'
 import { trapsOf } from './traps.js'
-import { DATA } from '../../sync/data/without-proxies.js'
 
 /** @import { SharedSource } from '../../types/shared.js' */
 /**
@@ -20,6 +20,8 @@ import { DATA } from '../../sync/data/without-proxies.js'
  * @property {(value: object) => void} [markRaw] Excludes a `Map` or `Set` from `wrap`. Otherwise
  *   the framework would render mutations of it, although they are not shared.
  * @property {(branch: Branch, key: PropertyKey) => void} trigger Reruns whatever has read a key.
+ * @property {(branch: Branch, key: any, run: () => void) => void} [afterTrigger] For a
+ *   framework that triggers a write only after the trap has returned. Calls `run` once it has.
  * @property {(run: () => void) => void} batch Tracks no reads, and runs no watcher, during `run`.
  * @property {WeakMap<object, MutableState>} states The mutable state of each document.
  */
@@ -27,8 +29,8 @@ import { DATA } from '../../sync/data/without-proxies.js'
 /** @type {(source: SharedSource<any>, reactivity: Reactivity) => MutableState} */
 export const mutableStateOf = (source, reactivity) => {
   const { document = source, rendered } = internalsOf(source) ?? {}
-  // On a server, each first view belongs to another request.
-  const owner = rendered && !globalThis.document ? source : document
+  // A wrapper may read or write differently. On a server, each first view is another request's.
+  const owner = !isUnwrapped(source) || (rendered && !globalThis.document) ? source : document
   const state = reactivity.states.get(owner) ?? new MutableState(source, reactivity)
   reactivity.states.set(owner, state)
   if (rendered) state.source = source
@@ -37,7 +39,23 @@ export const mutableStateOf = (source, reactivity) => {
 
 /** @type {(source: SharedSource<any>, state: WeakRef<MutableState>) => void} */
 const subscribeWeakly = (source, state) => {
-  const stop = source.subscribe(() => (state.deref() ? state.deref()?.update() : stop()))
+  const update = () => (state.deref() ? state.deref()?.update() : stop())
+  // First, so that the app's listeners read current `computed` values.
+  const stop = subscribeTo(source, update, 'first')
+}
+
+const NOT_SAVED =
+  'conflux: an edit was not saved: its item was removed, or has no `id` to find it by'
+const ABSENT = /* @__PURE__ */ Symbol()
+
+/** @type {(branch: Branch, key: any) => unknown} */
+const partAt = ({ parts }, key) => (key in parts ? parts[key] : ABSENT)
+
+/** @type {(branch: Branch, key: PropertyKey, value: any) => PropertyKey[]} */
+const keysAffected = ({ parts, isList }, key, value) => {
+  if (!isList) return [key]
+  if (key !== 'length') return ['length', key]
+  return ['length', ...Object.keys(parts.slice(value)).map((i) => `${Number(value) + Number(i)}`)]
 }
 
 export class MutableState {
@@ -59,12 +77,13 @@ export class MutableState {
    */
   branches = new WeakMap()
   /**
-   * For each running mutation, the old parts that it has overwritten so far.
+   * For each running mutation, the old parts that it has overwritten so far, or `ABSENT`.
    * @type {Map<Branch, Map<any, unknown>>}
    */
   #mutations = new Map()
   #assignments = new Assignments(this)
-  #removed = new RemovedItems()
+  #updates = new BranchUpdates()
+  #writer
 
   /**
    * @param {SharedSource<any>} source
@@ -73,6 +92,7 @@ export class MutableState {
   constructor(source, reactivity) {
     this.source = source
     this.reactivity = reactivity
+    this.#writer = new MutationWriter(this)
     subscribeWeakly(source, new WeakRef(this))
   }
 
@@ -109,22 +129,17 @@ export class MutableState {
 
   /** Takes over the source's state. */
   update() {
+    if (this.#mutations.size > 0 || this.#writer.hasStaged) return
     const state = this.source.get()
-    if (state === this.#state || this.#mutations.size > 0) return
+    if (state === this.#state) return
     this.#state = state
+    this.root.ownPlace = { scope: scopeOf(this.source) }
     const { batch, trigger } = this.reactivity
     batch(() => {
       const shown = { ...state, ...this.#pinned }
-      for (const [branch, key] of follow(this.root, shown, this.#idOf, this.#removed))
+      for (const [branch, key] of this.#updates.apply(this.root, shown))
         if (branch.proxy) trigger(branch, key)
     })
-  }
-
-  /** @returns {(item: any) => unknown} */
-  get #idOf() {
-    const rules = Object.values(internalsOf(this.source)?.options.merge ?? {})
-    const names = ['id', ...rules.filter((rule) => typeof rule === 'string')]
-    return (item) => item?.[names.find((name) => item[name] !== undefined) ?? 'id']
   }
 
   /**
@@ -139,60 +154,59 @@ export class MutableState {
 
   /**
    * Runs `write` as one change, so that a `splice` shows no gaps or duplicates to the document.
-   * @type {<T>(branch: Branch, write: (exposed: any, willChange: (key: any) => void) => T) => T}
+   * A trap also passes the key that the app writes, and its value.
+   * @type {<T>(branch: Branch, write: (exposed: any) => T, key?: PropertyKey, value?: unknown) => T}
    */
-  mutate(branch, write) {
+  mutate(branch, write, key, value) {
     const running = this.#mutations.get(branch)
+    if (!running) {
+      this.unpin()
+      this.#assignments.complete(branch)
+    }
     const replaced = running ?? new Map()
-    const run = () =>
-      write(this.expose(branch), (key) => replaced.has(key) || replaced.set(key, branch.parts[key]))
-    if (running) return run()
-    this.unpin()
-    this.#assignments.complete(branch)
+    for (const it of key === undefined ? [] : keysAffected(branch, key, value))
+      if (!replaced.has(it)) replaced.set(it, partAt(branch, it))
+    if (running) return write(branch.exposed)
     this.#mutations.set(branch, replaced)
     try {
-      return run()
+      return write(this.expose(branch))
     } finally {
       this.#mutations.delete(branch)
-      this.reactivity.batch(() => this.#commit(branch, replaced))
+      const { batch, afterTrigger } = this.reactivity
+      const commit = () => batch(() => this.#commit(branch, replaced))
+      const mustWait = afterTrigger && key !== undefined
+      const callListeners = mustWait ? this.#writer.withoutListeners(commit) : commit()
+      if (callListeners) afterTrigger?.(branch, key, () => batch(callListeners))
     }
   }
 
   /** @type {(branch: Branch, replaced: Map<any, unknown>) => void} */
   #commit(branch, replaced) {
-    const { parts, data, root } = branch
-    /** @param {string} key */
-    const isAddedOrDeleted = (key) => key in parts !== key in data
     const keys = [...replaced.keys()].filter(
-      (key) => !Object.is(replaced.get(key), parts[key]) || isAddedOrDeleted(key),
+      (key) => !Object.is(replaced.get(key), partAt(branch, key)),
     )
+    if (keys.length === 0) return
     const old = keys.map((key) => replaced.get(key)).filter((part) => part instanceof Branch)
     for (const part of old) branch.release(part)
     this.#assignments.adopt(branch, keys)
-    for (const part of old) if (!part.parent) this.#removed.add(part, this.#idOf)
+    for (const part of old) if (!part.parent) this.#updates.remove(part, branch)
+    /** @param {string} key */
+    const isAddedOrDeleted = (key) => replaced.get(key) === ABSENT || !(key in branch.parts)
     if (this.reactivity.traps)
       for (const key of keys.some(isAddedOrDeleted) ? [...keys, KEYS] : keys)
         this.reactivity.trigger(branch, key)
 
-    let changed = keys
-    for (const step of branch.path) {
-      if (!step.rebuild(changed)) break
-      if (step === this.root) this.#save(changed[0])
-      else if (step === root && root.isGone)
-        console.warn(
-          'conflux: an edit was not saved: its item was removed, or has no `id` to find it by',
-        )
-      changed = [step.key]
-    }
-    if (old.length > 0 || Array.isArray(parts)) this.#assignments.finishMoves()
+    if (branch.root === this.root) this.#save(branch, keys)
+    else if (branch.root.isGone) console.warn(NOT_SAVED)
+    else this.#writer.checkUnsaved(() => branch.root !== this.root && branch.ids)
+    this.#assignments.finishMoves(old.length > 0)
   }
 
-  /** @param {string} key */
-  #save(key) {
-    const data = this.root.data[key]
+  /** @type {(branch: Branch, keys: string[]) => void} */
+  #save({ path, parts }, keys) {
+    const values = keys.map((key) => dataOf(parts[key]))
     try {
-      // Pass the data in the form of a proxy, so that `set` does not search it for proxies.
-      this.source.set(key, { [DATA]: () => data })
+      this.#writer.save(path.at(-2)?.key ?? keys[0], values, path.length)
     } finally {
       // The source may have ignored the edit.
       this.#state = undefined
@@ -205,7 +219,7 @@ export class MutableState {
    * @param {Branch} branch
    */
   expose(branch) {
-    return this.reactivity.wrap(this.proxyOf(branch))
+    return this.proxyOf(branch) && branch.exposed
   }
 
   /** @type {(part: unknown) => any} */
@@ -216,7 +230,8 @@ export class MutableState {
       const traps = trapsOf(this, part)
       part.traps = Object.assign(traps, this.reactivity.traps?.(part, traps))
       part.proxy = new Proxy(part.parts, traps)
-      this.branches.set(part.proxy, part).set(this.expose(part), part)
+      part.exposed = this.reactivity.wrap(part.proxy)
+      this.branches.set(part.proxy, part).set(part.exposed, part)
     }
     return part.proxy
   }

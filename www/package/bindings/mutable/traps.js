@@ -27,25 +27,20 @@ const findItem = (state, parts, item) => {
   return state.proxyOf(copy) ?? item
 }
 
-/**
- * The keys that an assignment may change.
- * @type {(parts: any, key: PropertyKey, value: any) => PropertyKey[]}
- */
-const keysAffected = (parts, key, value) => {
-  if (!Array.isArray(parts)) return [key]
-  return ['length', ...(key === 'length' ? Object.keys(parts).slice(value) : [key])]
-}
-
 /** @type {(state: MutableState, branch: Branch) => Record<string, (...args: any[]) => any>} */
 export const trapsOf = (state, branch) => ({
   get(parts, key) {
     if (key === DATA) return () => state.current(branch).data
     // Frameworks probe each object, which must not count as a use by the app.
-    if (typeof key === 'symbol' || key.startsWith('__v_')) return branch.data[key]
+    if (typeof key === 'symbol' || key.startsWith('__v_')) return branch.peek(key)
     const part = state.current(branch).parts[key]
     if (typeof part !== 'function') return state.proxyOf(part)
     /** @param {unknown[]} args */
-    const mutate = (...args) => state.mutate(branch, (exposed) => part.apply(exposed, args))
+    const mutate = (...args) => {
+      // Build the earlier writes now, because a watcher may read the document while items shift.
+      if (key !== 'push' && key !== 'pop') void branch.data
+      return state.mutate(branch, (exposed) => part.apply(exposed, args))
+    }
     /** @type {(item: unknown, ...rest: unknown[]) => unknown} */
     const search = (item, ...rest) => part.call(branch.proxy, findItem(state, parts, item), ...rest)
     return MUTATORS.test(key) ? mutate : SEARCHES.test(key) ? search : part
@@ -56,19 +51,14 @@ export const trapsOf = (state, branch) => ({
     const descriptor = Reflect.getOwnPropertyDescriptor(parts, key)
     return descriptor && { ...descriptor, value: state.proxyOf(parts[key]) }
   },
-  set: (parts, key, value, receiver) =>
-    value === TOUCH ||
-    state.mutate(branch, (exposed, willChange) => {
-      // Vue must also see a write to the result of `toRaw`.
-      if (receiver !== exposed) return Reflect.set(exposed, key, value)
-      keysAffected(parts, key, value).forEach(willChange)
-      return Reflect.set(parts, key, state.branches.get(value) ?? value)
-    }),
-  deleteProperty: (parts, key) =>
-    state.mutate(branch, (_, willChange) => {
-      willChange(key)
-      return delete parts[key]
-    }),
+  set(parts, key, value, receiver) {
+    if (value === TOUCH) return true
+    // Vue must also see a write to the result of `toRaw`.
+    if (receiver !== branch.exposed) return Reflect.set(branch.exposed, key, value)
+    const write = () => Reflect.set(parts, key, state.branches.get(value) ?? value)
+    return state.mutate(branch, write, key, value)
+  },
+  deleteProperty: (parts, key) => state.mutate(branch, () => delete parts[key], key),
 })
 
 /**

@@ -44,6 +44,7 @@ import { UnsharedData } from './unshared.js'
  *   result.
  * @property {(action: Action, error: any) => void} rejected Like `changed`, after this action was
  *   rejected.
+ * @property {() => void} [beforeFlush] The host's last chance to add to the handler's change.
  * @property {() => void} [received] `freshness` may have changed.
  * @property {(message: string, topic?: string) => void} warn
  */
@@ -135,6 +136,7 @@ export class Connection {
     this.#paths = new SyncedPaths(model, this.#outbox, {
       defaults,
       warn,
+      beforeFlush: host.beforeFlush,
       reject: (change, error) => this.#reject(change, error),
       status: () => this.#status(),
       group: () => this.#session?.undo?.group(),
@@ -466,9 +468,9 @@ export class Connection {
    * @param {Slices} after
    * @param {string} label
    * @param {Action} [action] The action, if it has changed a slice that is shared by actions.
-   * @param {Dispatch['forms']} [forms]
+   * @param {Pick<Dispatch, 'forms' | 'joinsLast'>} [options]
    */
-  edit(before, after, label, action, forms) {
+  edit(before, after, label, action, { forms, joinsLast } = {}) {
     const fields = this.#fields
     // A form has merged its texts already.
     const input = fields && !forms?.length ? currentInput() : undefined
@@ -478,6 +480,7 @@ export class Connection {
       after: this.#converter.toJson(after, before),
       label,
       forms,
+      joinsLast,
       input,
     })
     // This runs right after the change is sent, so the store's next edit starts from the merged text.

@@ -26,6 +26,7 @@ import { reconcile } from './reconcile.js'
  * @typedef {object} Page
  * @property {() => Slices} defaults
  * @property {(message: string, topic?: string) => void} warn
+ * @property {() => void} [beforeFlush]
  * @property {(change: Action, error: Error) => void} reject
  * @property {() => Link & { maxBytes: number }} status
  * @property {() => (() => void) | undefined} group Starts an undo step, and returns a function that
@@ -172,7 +173,9 @@ export class SyncedPaths {
     if (last?.input && dispatch.input && last.input.entry !== dispatch.input.entry) this.flush()
     if (!this.#batch) queueMicrotask(() => this.flush())
     this.#batch ??= { dispatches: [], later: [] }
-    this.#batch.dispatches.push(dispatch)
+    const { dispatches } = this.#batch
+    const joined = dispatch.joinsLast && dispatches.pop()
+    dispatches.push(joined ? { ...joined, after, input: dispatch.input ?? joined.input } : dispatch)
   }
 
   /** Only a document has this. */
@@ -207,6 +210,7 @@ export class SyncedPaths {
 
   /** Sends the dispatches of a handler as one change, or as several if that would be too large. */
   flush() {
+    this.#page.beforeFlush?.()
     if (!this.#batch) return
     const { dispatches, later } = this.#batch
     this.#batch = undefined

@@ -4,7 +4,7 @@
 import { call, fail } from '../../common/errors.js'
 import { jobs } from '../../common/finishing.js'
 import { badArgument, checkFunction, describe, invalid } from '../../common/options.js'
-import { INTERNALS } from '../../common/source.js'
+import { INTERNALS, ON_ATTACH, TIMING } from '../../common/source.js'
 import { withoutProxies } from '../data/without-proxies.js'
 import { clone, isContainer, isPlain } from '../data/values.js'
 import { Attachment } from './attachment.js'
@@ -97,9 +97,26 @@ export const createHandle = (options, loadEngine) => {
   const open = () => void (opensItself && (release ??= document.retain(handle)))
   queueMicrotask(open)
 
+  /** @type {Pick<Shared<any>, 'get' | 'set' | 'subscribe'>} */
+  const access = {
+    get: () => document.state,
+    /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
+    set(keyOrChanges, value) {
+      if (isOnServer) throw onServer()
+      document.edit((state) => changesOf(document, state, keyOrChanges, value))
+    },
+    subscribe(callback) {
+      if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
+      const listener = () => callback()
+      // On a server the document never changes, and each request would leave a listener behind.
+      if (!isOnServer) document.listeners.add(listener, Reflect.get(callback, TIMING) ?? 'write')
+      return () => document.listeners.delete(listener)
+    },
+  }
   /** @type {Internals} */
   const internals = {
     options,
+    access,
     document,
     first: { state: options.initial ?? {}, status: FIRST_STATUS },
     own() {
@@ -112,10 +129,11 @@ export const createHandle = (options, loadEngine) => {
     return document.link
   }
   const loaded = () => (isOnServer ? Promise.reject(onServer()) : document.loaded())
-  return {
+  /** @type {Shared<any>} */
+  const shared = {
     // `__v_skip` keeps Vue from making the handle reactive when the app puts it into a `ref`.
     ...{ [INTERNALS]: internals, __v_skip: true },
-    get: () => document.state,
+    ...access,
     getProvisionalState: () => document.state,
     getState: () => document.link?.committed() ?? document.initial,
     /** @type {(method: string, ...rest: any[]) => any} */
@@ -142,18 +160,6 @@ export const createHandle = (options, loadEngine) => {
       await document.settled()
     },
     presence: document.presence,
-    /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
-    set(keyOrChanges, value) {
-      if (isOnServer) throw onServer()
-      document.edit((state) => changesOf(document, state, keyOrChanges, value))
-    },
-    subscribe(callback) {
-      if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
-      const listener = () => callback()
-      // On a server the document never changes, and each request would leave a listener behind.
-      if (!isOnServer) document.listeners.add(listener)
-      return () => void document.listeners.delete(listener)
-    },
     status: () => document.status,
     undo: async () => collected()?.reverse('undo'),
     redo: async () => collected()?.reverse('redo'),
@@ -168,6 +174,7 @@ export const createHandle = (options, loadEngine) => {
     },
     attach(name, store, keys) {
       if (isOnServer) return () => {}
+      Object(store)[ON_ATTACH]?.(shared, name)
       const attachment = new Attachment(document, name, store, keys)
       attachments.add(attachment)
       return () => {
@@ -190,4 +197,5 @@ export const createHandle = (options, loadEngine) => {
       document.forget()
     },
   }
+  return shared
 }

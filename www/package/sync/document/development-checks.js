@@ -1,5 +1,6 @@
 // In development, warns about code that works with local state, but loses data once the state is
 // shared.
+import { recordsById } from '../data/item-identity.js'
 import { enter, isEqual, isLocal } from '../data/scope.js'
 import { isPlain } from '../data/values.js'
 import { valueChecker } from '../node/document-warnings.js'
@@ -30,6 +31,7 @@ export class DevelopmentChecks {
   #checkValues
   #mutations = new MutationFinder()
   #isQueued = false
+  /** @type {(() => unknown[] | false)[]} */ #unsavedWrites = []
   /** How many loads or remote changes the app's watchers may be reacting to. */
   #reactions = 0
 
@@ -94,6 +96,25 @@ export class DevelopmentChecks {
     queueMicrotask(() => {
       this.#isQueued = false
       this.findMutations()
+    })
+  }
+
+  /**
+   * Vue or Svelte has written to an object that the app had taken out of the document. That is
+   * fine if the handler puts it back, or if the app has deleted it.
+   * @param {() => unknown[] | false} idsOf The ids of the object and of those around it, unless it
+   *   is back.
+   */
+  afterUnsavedWrite(idsOf) {
+    if (this.#unsavedWrites.push(idsOf) > 1) return
+    queueMicrotask(() => {
+      const outside = this.#unsavedWrites.splice(0).map((it) => it())
+      const ids = outside.flatMap((ids) => (ids ? [ids.find((id) => id !== undefined)] : []))
+      const records = ids.length > 0 && recordsById(this.#document.state, this.#scope)
+      if (records && ids.some((id) => id === undefined || records.has(id)))
+        this.#warn(
+          'an edit was not saved, because its object was replaced by a copy, or has no `id` and was removed. Read the object from `useShared` again, for example by its `id`',
+        )
     })
   }
 

@@ -145,6 +145,7 @@ export class DocumentLink {
       {
         read: () => ({ doc: document.state }),
         defaults: () => ({ doc: {} }),
+        beforeFlush: () => document.buildStaged(),
         changed: (commits) =>
           this.#show(!this.#isRefreshing && (commits.length > 0 || this.#performs === 0)),
         received: () => {
@@ -209,12 +210,17 @@ export class DocumentLink {
     this.#connection.flush()
   }
 
-  /** @type {(before: Slices, after: Slices) => void} */
-  edit(before, after) {
+  /** The estimates of mutation-writer.js are rough, and a character has up to three bytes. */
+  get stagingLimit() {
+    return this.#connection.hasUnsent ? (this.host?.maxBytes ?? Infinity) / 8 : 0
+  }
+
+  /** @type {(before: Slices, after: Slices, joinsLast?: boolean) => void} */
+  edit(before, after, joinsLast) {
     // An attached store may notify after the handler's change is sent, which would split its step.
     if (!this.#connection.hasUnsent) queueMicrotask(() => this.#document.collect())
     const forms = this.forms.unsent.splice(0)
-    this.#connection.edit({ doc: before }, { doc: after }, 'set', undefined, forms)
+    this.#connection.edit({ doc: before }, { doc: after }, 'set', undefined, { forms, joinsLast })
     // The edits may turn out to need no change.
     queueMicrotask(this.#updatePending)
     this.checks?.edit(before, after)

@@ -47,10 +47,12 @@ export class EarlyWork {
   /**
    * @param {Slices} changes
    * @param {Slices} [shown] The placeholder state that the user has edited, if the page shows one.
+   * @param {boolean} [joinsLast] The edit starts from the result of the last one.
    */
-  edit(changes, shown) {
+  edit(changes, shown, joinsLast) {
     const last = this.#groups.at(-1)
-    const group = last && !shown && last.calls.length === 0 ? last : this.#startGroup(shown)
+    const continues = last?.calls.length === 0 && (joinsLast || !shown)
+    const group = continues ? last : this.#startGroup(shown)
     group.values = { ...group.values, ...changes }
     this.count++
   }

@@ -13,6 +13,7 @@ import { call, fail, report, withApplied } from '../../common/errors.js'
 import { withAppPaths } from '../data/change.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 import { clone, pick } from '../data/values.js'
+import { DocumentListeners } from './document-listeners.js'
 import { EarlyWork } from './early-work.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
@@ -95,7 +96,12 @@ export class SharedDocument {
    */
   #isRedefined = false
   /** @type {Defaults} */ defaults = []
-  /** @type {Slices} */ state = {}
+  /** @type {Slices} */ #state = {}
+  /**
+   * Returns the changes that `#state` does not have yet: see mutation-writer.js.
+   * @type {(() => Slices) | undefined}
+   */
+  #staged
   /**
    * The state that consists of only the defaults.
    * @type {Slices}
@@ -114,16 +120,9 @@ export class SharedDocument {
    * @type {{ base: Slices, end: HeldGesture } | undefined}
    */
   #held
-  /** True while the listeners run because of this page's own `set`. */
-  isEditing = false
   status = FIRST_STATUS
   /** @type {Map<string, Attachment>} */ attachments = new Map()
-  /** @type {Set<() => void>} */ listeners = new Set()
-  /**
-   * Runs the listeners. A framework may replace it, to update all its hooks together.
-   * @param {() => void} run
-   */
-  batch = (run) => run()
+  listeners = new DocumentListeners()
   /**
    * The values at the last notification. `notify` skips the listeners if none has changed.
    * @type {unknown[]}
@@ -137,6 +136,15 @@ export class SharedDocument {
   constructor(options, loadEngine) {
     this.options = options
     this.#loadEngine = loadEngine
+  }
+
+  get state() {
+    this.buildStaged()
+    return this.#state
+  }
+
+  set state(state) {
+    this.#state = state
   }
 
   /**
@@ -227,6 +235,7 @@ export class SharedDocument {
   }
 
   #open() {
+    this.buildStaged()
     this.#phase = 'idle'
     if (this.options.room && this.#early?.hasLoggedOut) {
       this.#dropEarly(fail('NOT_SENT', 'the user logged out before Conflux had loaded'))
@@ -250,6 +259,7 @@ export class SharedDocument {
     // that mounts again at once keep the same node.
     await this.#loading
     if (this.#users.size > 0) return
+    this.buildStaged()
     this.#phase = 'closed'
     this.#dropHeld()
     if (this.#early) this.#dropEarly(this.#error ?? closed())
@@ -402,21 +412,54 @@ export class SharedDocument {
    */
   edit(getChanges) {
     this.#prepare()
-    const changes = getChanges(this.state)
-    const before = this.state
-    this.link?.checks?.afterHandler()
-    if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return
-    if (this.#phase === 'closed') return this.reject(closed(), { dropped: defaultsOf(changes) })
-    this.firstView?.noteEdit(before)
-    this.state = withDefaults({ ...before, ...changes }, this.defaults)
-    if (!this.#held) this.#send(before, changes)
-    this.notify(true)
+    if (this.#apply(getChanges(this.state))) this.notify(true)
   }
 
-  /** @type {(before: Slices, changes: Slices) => void} */
-  #send(before, changes) {
-    if (this.link) this.link.edit(before, this.state)
-    else (this.#early ??= new EarlyWork()).edit(changes, this.placeholder && before)
+  /**
+   * Makes an edit that also has the staged writes, or stages it.
+   * @type {(takeChanges: () => Slices, isStaged: boolean) => void}
+   */
+  write(takeChanges, isStaged) {
+    this.#staged = isStaged ? takeChanges : undefined
+    if (isStaged) this.listeners.callForStagedWrite()
+    else this.edit(takeChanges)
+  }
+
+  /** How many bytes of staged writes the last edit can take. */
+  get stagingLimit() {
+    if (this.#held || this.#early) return Infinity
+    return this.link?.stagingLimit ?? 0
+  }
+
+  /** Adds the staged writes to the last edit. The app's listeners have been called for them. */
+  buildStaged() {
+    const takeChanges = this.#staged
+    this.#staged = undefined
+    if (takeChanges && this.#apply(takeChanges(), true)) this.#notified[0] = this.#state
+  }
+
+  /**
+   * Returns whether the state has changed.
+   * @type {(changes: Slices, joinsLast?: boolean) => boolean}
+   */
+  #apply(changes, joinsLast = false) {
+    const before = this.state
+    this.link?.checks?.afterHandler()
+    if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return false
+    if (this.#phase === 'closed') {
+      this.reject(closed(), { dropped: defaultsOf(changes) })
+      return false
+    }
+    this.firstView?.noteEdit(before)
+    this.state = withDefaults({ ...before, ...changes }, this.defaults)
+    if (!this.#held) this.#send(before, changes, joinsLast)
+    return true
+  }
+
+  /** @type {(before: Slices, changes: Slices, joinsLast?: boolean) => void} */
+  #send(before, changes, joinsLast) {
+    if (this.link) this.link.edit(before, this.state, joinsLast)
+    else (this.#early ??= new EarlyWork()).edit(changes, this.placeholder && before, joinsLast)
   }
 
   /** Starts a gesture that neither sends nor receives changes, or joins the one that is running. */
@@ -461,10 +504,11 @@ export class SharedDocument {
   }
 
   /**
-   * Copies the edits of attached stores into the document, even if the stores have not notified
-   * their subscribers yet.
+   * Brings the state up to date with the staged writes, and with the edits of attached stores, even
+   * if the stores have not notified their subscribers yet.
    */
   collect() {
+    this.buildStaged()
     for (const attachment of this.attachments.values()) call(() => attachment.share())
   }
 
@@ -499,6 +543,7 @@ export class SharedDocument {
   }
 
   notify(isEdit = false) {
+    this.buildStaged()
     const status = {
       ...FIRST_STATUS,
       pending: this.#early?.count ?? 0,
@@ -519,13 +564,8 @@ export class SharedDocument {
       this.link?.progress,
       this.link?.host?.announced,
     ]
-    if (now.every((value, i) => value === this.#notified[i])) return
+    if (now.every((value, i) => value === this.#notified[i])) return this.listeners.catchUp()
     this.#notified = now
-    const wasEditing = this.isEditing
-    this.isEditing ||= isEdit
-    call(this.batch, () => {
-      for (const listener of [...this.listeners]) if (this.listeners.has(listener)) call(listener)
-    })
-    this.isEditing = wasEditing
+    this.listeners.callAll(isEdit)
   }
 }

@@ -6,7 +6,7 @@ import { idOf, isEqualItem, toSharedItem } from '../data/scope.js'
 import { groupBy, isContainer, isEmpty, isPlain, map } from '../data/values.js'
 import { canonical } from './identity.js'
 import { isFlag } from './slots.js'
-import { longestOf, pairByUniqueValue, pairShifted, valuesOf } from './unique-values.js'
+import { longestOf, pairByUniqueValue, pairShifted, valuesOf } from '../data/unique-values.js'
 
 /** @import { Scope } from '../data/scope.js' */
 /**

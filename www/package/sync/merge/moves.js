@@ -11,7 +11,7 @@ import {
 import { isContainer, isPlain, map } from '../data/values.js'
 import { objectId } from './id-counts.js'
 import { canonical } from './identity.js'
-import { longestOf, pairByUniqueValue, valuesOf } from './unique-values.js'
+import { longestOf, pairByUniqueValue, valuesOf } from '../data/unique-values.js'
 
 /** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Cell } from './cell.js' */

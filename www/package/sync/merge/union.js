@@ -15,7 +15,7 @@ import { groupBy, isContainer, isEmpty, isSameKind, map, own } from '../data/val
 import { canonical } from './identity.js'
 import { matchItems } from './matching.js'
 import { isFlag } from './slots.js'
-import { valuesOf } from './unique-values.js'
+import { valuesOf } from '../data/unique-values.js'
 
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Id, Scope } from '../data/scope.js' */

@@ -4,7 +4,7 @@ import { patternsOf, scopeAt } from '../data/scope.js'
 import { isProduction } from '../../common/development.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
 import { badArgument } from '../../common/options.js'
-import { followNode, internalsOf, isShared } from '../../common/source.js'
+import { followNode, internalsOf, isShared, subscribeTo } from '../../common/source.js'
 import { carryOver } from '../../addons/text/align.js'
 import { runsFrom } from '../../addons/text/ranges.js'
 import { withHistory } from '../../addons/text/spans.js'
@@ -94,7 +94,7 @@ export class StoreText {
 
   /** @param {() => void} callback */
   subscribe(callback) {
-    const stop = this.#store.subscribe(callback)
+    const stop = subscribeTo(this.#store, callback)
     this.#onChange = callback
     return () => {
       this.#onChange = undefined

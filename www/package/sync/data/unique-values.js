@@ -1,5 +1,5 @@
 // Finds the items without an id that still have a value which no other item has, such as a title.
-import { isPlain } from '../data/values.js'
+import { isPlain } from './values.js'
 
 /**
  * An item's strings or numbers, each with the name of its property. The items of an inner list may
