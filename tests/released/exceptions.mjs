@@ -268,12 +268,15 @@ const BEFORE_430E2C1 = [
   {
     reason: 'a list has grown',
     why: 'React and Solid have hooks for the records of a document.',
-    // The lists of these two end where the next entry begins.
-    patch: ['vue', 'redux'].map((next) => [
-      'node/package',
-      `],\n        'conflux-wasm/${next}': [`,
-      `, 'useSharedIds', 'useSharedItem'].sort(),\n        'conflux-wasm/${next}': [`,
-    ]),
+    patch: [
+      [
+        'node/package',
+        'assert.deepEqual(JSON.parse(out), pinned)',
+        `for (const entry of ['conflux-wasm/react', 'conflux-wasm/solid'])
+          pinned[entry] = [...pinned[entry], 'useSharedIds', 'useSharedItem'].sort()
+        assert.deepEqual(JSON.parse(out), pinned)`,
+      ],
+    ],
   },
   {
     reason: 'a list has grown',
