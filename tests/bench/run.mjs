@@ -20,6 +20,7 @@ const CONTESTS = {
   large: [480, 160],
   actions: [120, 30],
   edits: [400, 200],
+  mutations: [400, 120],
   process: [75, 25],
   tabs: [120, 25],
   failover: [45, 10],
