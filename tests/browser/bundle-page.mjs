@@ -3,6 +3,7 @@ import path from 'node:path'
 import { build } from 'esbuild'
 import { compile } from 'svelte/compiler'
 import { packageDir } from '../node/support.mjs'
+import { FRAMEWORKS } from '../oldest-frameworks.mjs'
 
 const compileSvelte = async ({ path }) => ({
   contents: compile(await readFile(path, 'utf8'), { filename: path }).js.code,
@@ -12,7 +13,6 @@ const compileSvelte = async ({ path }) => ({
 export const bundlePage = async (file, options) => {
   const { outputFiles } = await build({
     entryPoints: [file],
-    alias: { 'conflux-wasm': packageDir },
     external: ['/conflux-wasm/*'],
     nodePaths: [path.resolve('node_modules')],
     plugins: [
@@ -22,6 +22,7 @@ export const bundlePage = async (file, options) => {
     format: 'esm',
     write: false,
     ...options,
+    alias: { 'conflux-wasm': packageDir, ...FRAMEWORKS, ...options?.alias },
   })
   return outputFiles[0].text
 }

@@ -1,9 +1,11 @@
 // Opens a page with a development build of a framework.
 import { packageDir } from '../node/support.mjs'
+import { FRAMEWORKS } from '../oldest-frameworks.mjs'
 import { bundlePage } from './bundle-page.mjs'
 import { serve } from './static.mjs'
 import { openContext, openPage } from './support.mjs'
 
+const VUE = FRAMEWORKS.vue ?? 'vue'
 export const REACT_18 = { react: 'react-18', 'react-dom': 'react-dom-18' }
 
 /**
@@ -15,9 +17,8 @@ export const openModule = async (t, browser, contents, alias) => {
     entryPoints: undefined,
     stdin: { contents, loader: 'jsx', resolveDir: import.meta.dirname },
     alias: {
-      'conflux-wasm': packageDir,
-      vue: 'vue/dist/vue.esm-bundler.js',
-      'vue/server-renderer': '@vue/server-renderer',
+      vue: `${VUE}/dist/vue.esm-bundler.js`,
+      'vue/server-renderer': `${VUE}/server-renderer`,
       ...alias,
     },
     define: {
@@ -27,7 +28,7 @@ export const openModule = async (t, browser, contents, alias) => {
     },
     jsx: 'automatic',
   })
-  const origin = await serve(t, packageDir, { '/app.js': script })
+  const origin = await serve(t, alias?.['conflux-wasm'] ?? packageDir, { '/app.js': script })
   const context = await openContext(t, browser)
   const openTab = async () => {
     const page = await openPage(context, origin)

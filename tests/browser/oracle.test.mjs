@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict'
 import { after, it } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
+import { FRAMEWORKS } from '../oldest-frameworks.mjs'
 import { REACT_18, openModule } from './framework-page.mjs'
 import { IGNORE_CALLS } from './oracle/data.js'
 import { launch } from './support.mjs'
@@ -28,6 +29,9 @@ for (const [name, file, alias] of [
       const trace = JSON.parse(await page.evaluate(`compare(mount, ${seed}, ${STEPS})`))
       for (const [step, native, shared] of trace) {
         if (native.calls?.includes(JSON.stringify([IGNORE_CALLS]))) shared.calls = native.calls
+        // Svelte 5.7's own state misses some changes of an object's keys.
+        for (const side of name === 'Svelte' && FRAMEWORKS.svelte ? [native, shared] : [])
+          side.calls &&= side.calls.filter((call) => !call.startsWith('["keys"'))
         if (!isDeepStrictEqual(shared, native)) t.diagnostic(`seed ${seed}, ${step}`)
         for (const key of Object.keys(native)) assert.deepEqual(shared[key], native[key])
       }

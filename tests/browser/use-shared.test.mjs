@@ -28,7 +28,7 @@ const VUE = `import * as vue from 'vue'
 const vueApp = (options) => `${VUE}\nvue.createApp(${options}).mount(body)`
 const svelteApp = (script, markup, start = 'mount(App, { target: body })') => {
   const source = `<script>import { useShared } from 'conflux-wasm/svelte'\n${script}</script>${markup}`
-  return `import { hydrate, mount } from 'svelte'\n${compile(source, { name: 'App' }).js.code}\n${start}`
+  return `import { hydrate, mount } from 'svelte'\n${compile(source, { name: 'App', dev: script.includes('$inspect') }).js.code}\n${start}`
 }
 const reactApp = (code) => `import * as React from 'react'
   import { createRoot } from 'react-dom/client'
@@ -287,6 +287,17 @@ describe('Svelte', () => {
       await page.evaluate(`board.set('rows', [{ id: 1, n: ${n} }])`)
       await shows(page, `${n} kg`)
     }
+  })
+
+  it('`$inspect` follows a shared value', async (t) => {
+    const script = `const rows = useShared(board, 'rows')
+      $inspect(rows.current).with((_, [{ n }]) => calls.push(n))`
+    // This makes Svelte's `DEV` true.
+    const alias = { 'esm-env/development': 'esm-env/browser' }
+    const page = await open(t, { rows: [{ id: 1, n: 0 }] }, svelteApp(script, ''), alias)
+    await page.evaluate("board.set('rows', [{ id: 1, n: 1 }])")
+    await page.waitForFunction("calls.join() === '0,1'")
+    assert.deepEqual(page.warnings, [])
   })
 
   it("hydration repairs an item's `src`", async (t) => {

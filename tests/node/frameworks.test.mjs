@@ -10,6 +10,7 @@ import { pathToFileURL } from 'node:url'
 import * as esbuild from 'esbuild'
 import { Window } from 'happy-dom'
 import { compile } from 'svelte/compiler'
+import { FRAMEWORKS } from '../oldest-frameworks.mjs'
 import { cluster, imported as conflux, packageDir, until } from './support.mjs'
 
 const window = new Window()
@@ -153,7 +154,10 @@ const load = async (framework, where) => {
   }
   await esbuild.build({
     stdin: { contents: programs[framework][where], resolveDir: process.cwd() },
-    alias: { [`conflux-wasm/${framework}`]: path.join(packageDir, `${framework}.js`) },
+    alias: {
+      ...FRAMEWORKS,
+      [`conflux-wasm/${framework}`]: path.join(packageDir, `${framework}.js`),
+    },
     nodePaths: [path.resolve('node_modules')],
     conditions: where === 'browser' ? ['browser'] : ['node'],
     platform: where === 'browser' ? 'browser' : 'node',

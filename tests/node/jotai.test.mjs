@@ -20,18 +20,18 @@ const createStorage = (isAsync) => {
     getItem: (key) => answer(data.get(key) ?? null),
     setItem: (key, value) => answer(void data.set(key, value)),
     removeItem: (key) => answer(void data.delete(key)),
-    subscribe(_, listener) {
-      listeners.add(listener)
-      return () => listeners.delete(listener)
-    },
   }
   return Object.assign(
     createJSONStorage(() => strings),
     {
+      subscribe(_, listener) {
+        listeners.add(listener)
+        return () => listeners.delete(listener)
+      },
       saved: () => JSON.parse(data.get('items') ?? 'null'),
       saveElsewhere(value) {
         data.set('items', JSON.stringify(value))
-        for (const listener of listeners) listener(data.get('items'))
+        for (const listener of listeners) listener(structuredClone(value))
       },
     },
   )

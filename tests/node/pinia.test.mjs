@@ -123,6 +123,17 @@ const KINDS = {
     ),
     write: (store, cards) => store.set(cards),
   },
+  'a shallowReactive list that only actions can change': {
+    ...kind(
+      () => {
+        const cards = vue.shallowReactive([])
+        return { cards: readonly(cards), set: (next) => cards.splice(0, Infinity, ...next) }
+      },
+      same,
+      (cards) => isReadonly(cards) && !isReactive(cards[0]),
+    ),
+    write: (store, cards) => store.set(cards),
+  },
 }
 
 for (const [name, { definition, read, write, isKept }] of Object.entries(KINDS))

@@ -27,7 +27,7 @@ export const field = (target, { node, probe, isEqual, write }) =>
     const [step, setStep] = createSignal(0)
     probe.transition = () => startTransition(() => setStep(1))
     createEffect(() => probe.selected(selection()))
-    const [input, output] = [template('<input>')(), template('<output>')()]
+    const [input, output] = ['input', 'output'].map((tag) => document.createElement(tag))
     input.oninput = () => write(input.value)
     effect(() => (input.value = title()))
     insert(output, () => `${step()}:${title()}`)
@@ -59,7 +59,7 @@ export const editor = (target, { probe, open, save, timeout }) =>
     const note = useConflux(node, (state) => state.note)
     probe.go = setRoom
     createComputed(() => probe.saw(room(), node(), note()))
-    return Object.assign(template('<input>')(), {
+    return Object.assign(document.createElement('input'), {
       onblur: (event) => save(node(), event.target.value),
     })
   }, target)

@@ -16,7 +16,11 @@
   }
   const ui = $state({ selected: all.todos[0], row: null, isAway: false })
   const actions = mutations(all, ui, { random, log })
+  const newRow = () => log('new row')
   const left = $derived(all.todos.filter((it) => !it.done).length)
+  // Only a document's listener reads this one.
+  const copies = $derived($state.snapshot(all.todos).filter((it) => !it.done))
+  export const unfinished = () => copies
   const title = toStore(() => all.title, (it) => (all.title = it))
   // Only a handler reads this one.
   const total = $derived(all.rows.reduce((sum, { n }) => sum + n, 0))
@@ -38,7 +42,7 @@
   <Row bind:todo={all.todos[i]} {use} {log} />
   <button type="button" onclick={() => (ui.selected = todo)}>{todo === ui.selected}</button>
 {/each}
-{#each all.rows as row (row)}<i {@attach () => log('new row')}>{row.n} {row === ui.row}</i>{/each}
+{#each all.rows as row (row)}<i use:newRow>{row.n} {String(row === ui.row)}</i>{/each}
 <p>{all.archive.indexOf(ui.selected)} {all.title}</p>
 {#await Promise.resolve(all.count) then count}<p>{count} {left}</p>{/await}
 {#if !ui.isAway}<Form {use} {log} />{/if}

@@ -3,6 +3,10 @@
 
   const { use, log } = $props()
   const form = use('form')
+  const city = {
+    get value() { return form.current.city },
+    set value(it) { form.current.city = it.toUpperCase() },
+  }
   $effect(() => log('number', form.current.number))
   $effect.pre(() => log('country', $state.snapshot(form.current.country)))
 </script>
@@ -21,4 +25,4 @@
 <select multiple bind:value={form.current.options}>{#each LETTERS as it (it)}<option>{it}</option>{/each}</select>
 <select bind:value={form.current.size}>{#each SIZES as it (it)}<option value={it}>{it.name}</option>{/each}</select>
 <input bind:value={form.current.country.name} />
-<input bind:value={() => form.current.city, (city) => (form.current.city = city.toUpperCase())} />
+<input bind:value={city.value} />
