@@ -5,7 +5,7 @@ import { createShared } from 'conflux-wasm/shared'
 
 const CONTROLS = 'button, input, select, textarea'
 
-const use = (control, n) => {
+export const use = (control, n) => {
   if (['button', 'checkbox', 'radio'].includes(control.type)) return control.click()
   if (control.options) {
     const option = control.options[n % control.options.length]
@@ -23,7 +23,7 @@ const valueOf = (control) =>
     ? Array.from(control.selectedOptions, ({ text }) => text)
     : [control.value, control.checked]
 
-const openSide = async (mount, seed, board) => {
+export const openSide = async (mount, seed, board) => {
   const target = document.body.appendChild(document.createElement('form'))
   const calls = []
   const log = (...parts) => void calls.push(JSON.stringify(parts))

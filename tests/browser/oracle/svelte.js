@@ -3,5 +3,10 @@ import App from './App.svelte'
 
 export const mount = (target, props) => {
   const app = svelte.mount(App, { target, props })
-  return { idle: () => scheduler.yield(), data: () => app.all, unmount: () => svelte.unmount(app) }
+  return {
+    idle: () => scheduler.yield(),
+    data: () => app.all,
+    unfinished: app.unfinished,
+    unmount: () => svelte.unmount(app),
+  }
 }

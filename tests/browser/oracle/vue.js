@@ -106,17 +106,19 @@ const createApp = ({ board, log, random }) => {
       <KeepAlive><Summary v-if="ui.isAway" /><Form v-else /></KeepAlive>
       <Suspense><Late /></Suspense></div>`),
   })
-  return { app: app.use(createPinia()), native }
+  const pinia = createPinia()
+  return { app: app.use(pinia), native, unfinished: () => useTodos(pinia).left }
 }
 
 export const mount = async (target, side) => {
   target.innerHTML = await renderToString(createApp(side).app)
-  const { app, native } = createApp(side)
+  const { app, native, unfinished } = createApp(side)
   app.mount(target)
   return {
     // An async component takes several microtasks.
     idle: () => scheduler.yield(),
     data: () => reactive(native),
+    unfinished,
     unmount: () => app.unmount(),
   }
 }

@@ -14,6 +14,7 @@ use crate::releases;
 const RELEASES: &[&str] = &[
     "browser/mixed-releases.",
     "browser/old-pages.",
+    "browser/oracle-releases.",
     "node/document-releases.",
     "node/merge-releases.",
     "node/room-releases.",
