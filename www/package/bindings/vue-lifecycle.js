@@ -3,6 +3,7 @@
 import {
   getCurrentInstance,
   getCurrentScope,
+  hasInjectionContext,
   inject,
   onBeforeUnmount,
   onMounted,
@@ -40,5 +41,5 @@ export const afterMount = (start) => {
  * @param {() => void} start
  */
 export const inPage = (start) => {
-  if (!getCurrentInstance() || !inject(ssrContextKey, null)) start()
+  if (!hasInjectionContext() || !inject(ssrContextKey, null)) start()
 }
