@@ -184,9 +184,9 @@ export const fromPinia = (store) => {
       const refused = []
       batch(() => {
         for (const [key, data] of Object.entries(changes)) {
-          const [holder, name] = slotOf(store.$state, key)
           // A setup store cannot replace a `reactive` object.
           const isFixed = vue.isReactive(Object(vue.toRaw(store))[key])
+          const [holder, name] = slotOf(isFixed ? store : store.$state, key)
           const value = patch.apply(holder[name], data, matchOf(key), isFixed)
           if (!isFixed) holder[name] = value
           else if (value !== holder[name]) refused.push(key)
