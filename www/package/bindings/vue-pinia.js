@@ -36,7 +36,13 @@ const partOf = (object, key) => {
  * The value behind a readonly proxy. `toRaw` would also remove a reactive proxy below it.
  * @type {(value: any) => any}
  */
-const writable = (value) => (vue.isReadonly(value) ? value.__v_raw : value)
+const writable = (value) => {
+  if (!vue.isReadonly(value)) return value
+  const raw = vue.toRaw(value)
+  const isBehind = (/** @type {any} */ it) =>
+    [vue.readonly(it), vue.shallowReadonly(it)].includes(value)
+  return [vue.reactive(raw), vue.shallowReactive(raw)].find(isBehind) ?? raw
+}
 
 /** @type {(a: any, b: any) => boolean} */
 const isSameType = (a, b) =>
