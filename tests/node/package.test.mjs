@@ -121,7 +121,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         mkdirSync('node_modules/react', { recursive: true })
         writeFileSync('node_modules/react/index.js', 'exports.createElement = exports.useCallback = exports.forwardRef = exports.useImperativeHandle = exports.useEffect = exports.useState = exports.useMemo = exports.useRef = exports.useSyncExternalStore = () => {}')
         const stubs = {
-          vue: 'computed, customRef, h, onBeforeUnmount, getCurrentInstance, getCurrentScope, onMounted, effectScope, inject, isReactive, isRef, markRaw, reactive, ssrContextKey, toRaw, shallowRef, toValue, triggerRef, watch',
+          vue: 'computed, customRef, h, onBeforeUnmount, getCurrentInstance, hasInjectionContext, getCurrentScope, onMounted, effectScope, inject, isReactive, isRef, markRaw, reactive, ssrContextKey, toRaw, shallowRef, toValue, triggerRef, watch',
           'solid-js': 'batch, createComputed, createEffect, createMemo, createSignal, on, onCleanup, sharedConfig',
           '@angular/core': 'DestroyRef, NgZone, computed, effect, inject, signal, untracked',
           svelte: 'onMount, untrack',

@@ -252,7 +252,14 @@ const ANGULAR_ENTRY = {
   ],
 }
 
+const VUE_STUB = {
+  reason: 'a list has grown',
+  why: "The test's stub of Vue lists what the binding imports, which includes one more function.",
+  patch: [['node/package', 'getCurrentInstance, ', 'getCurrentInstance, hasInjectionContext, ']],
+}
+
 const BEFORE_430E2C1 = [
+  VUE_STUB,
   ANGULAR_ENTRY,
   NEW_FUNCTIONS,
   MIGRATION_FILE,
@@ -350,6 +357,7 @@ const outsideTheGate = (...others) => ({
 export const EXCEPTIONS = {
   '430e2c1': [
     ...inAll('0.4.0'),
+    VUE_STUB,
     ANGULAR_ENTRY,
     NEW_FUNCTIONS,
     MIGRATION_FILE,
