@@ -13,6 +13,8 @@ const FILES = [
   'tests/browser/bindings.test.mjs',
   'tests/node/frameworks.test.mjs',
   'tests/node/mutable-state.test.mjs',
+  'tests/node/mutation-loops.test.mjs',
+  'tests/node/item-identity.test.mjs',
   'tests/node/vue-internals.test.mjs',
   'tests/node/document-stores.test.mjs',
   'tests/node/pinia.test.mjs',

@@ -43,7 +43,8 @@ const isSameWithout = (isLeftOut) => (old, now) => {
 
 /**
  * Each lets one `field` of a step differ, `when` the two records of the step fit. `docs` quotes its
- * entry in docs/upgrading.md. A difference in `stored` ends the session, because all else follows.
+ * entry in docs/upgrading.md. A difference in `stored` or `rows` ends the session, because
+ * all else follows from those.
  */
 const CORRECTIONS = [
   {
@@ -53,6 +54,20 @@ const CORRECTIONS = [
     field: 'stored',
     when: (old, now) =>
       /undo|redo/.test(now.step) && unordered(old.stored) === unordered(now.stored),
+  },
+  {
+    reason: 'a row without an id lost its object, although it had only shifted',
+    docs: 'item without an id now keeps its object',
+    releases: ['430e2c1'],
+    field: 'rows',
+    when: (old, now) => now.rows.every(([n, next], i) => next === n || next === old.rows[i][1]),
+  },
+  {
+    reason: 'a listener read an old computed value',
+    docs: 'listener now reads current computed values',
+    releases: ['430e2c1'],
+    field: 'staleReads',
+    when: (_, now) => now.staleReads === 0,
   },
   {
     reason: 'React rendered an edit apart from the other state of its transition, effect or task',
@@ -83,7 +98,7 @@ const compare = (t, seed, [oldSteps, steps], explain) => {
         t.diagnostic(`seed ${seed}: ${history.join(' > ')}`)
         assert.deepEqual({ [field]: now[field] }, { [field]: old[field] })
       }
-      if (field === 'stored') return i
+      if (field === 'stored' || field === 'rows') return i
     }
   }
   return steps.length

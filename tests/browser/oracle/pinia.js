@@ -38,6 +38,7 @@ export const mount = (target, { board, log, random }) => {
     key: 'store',
     idle: () => scheduler.yield(),
     unfinished: () => store.left,
+    rows: () => store.rows,
     unmount() {
       app.unmount()
       detach()

@@ -87,6 +87,7 @@ export const record = async (mount, seed, steps) => {
   const trace = []
   const take = async (step, run) => {
     Object.assign(heard, { count: 0, states: [], staleReads: 0 })
+    const rows = (side.rows?.() ?? []).map((row) => [row, row.n])
     const running = run()
     const listenerCalls = heard.count
     await running
@@ -100,6 +101,8 @@ export const record = async (mount, seed, steps) => {
     trace.push({
       step,
       stored: JSON.parse(json(other.board.get())),
+      // For each row, its number before and after the step, or `null` if its object has left.
+      rows: rows.map(([row, n]) => [n, side.rows().includes(row) ? row.n : null]),
       ...side.look(),
       listenerCalls,
       listenerStates: heard.states,

@@ -7,6 +7,7 @@ export const mount = (target, props) => {
     idle: () => scheduler.yield(),
     data: () => app.all,
     unfinished: app.unfinished,
+    rows: () => app.all.rows,
     unmount: () => svelte.unmount(app),
   }
 }

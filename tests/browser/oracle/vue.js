@@ -119,6 +119,7 @@ export const mount = async (target, side) => {
     idle: () => scheduler.yield(),
     data: () => reactive(native),
     unfinished,
+    rows: () => useShared(side.board, 'rows').value,
     unmount: () => app.unmount(),
   }
 }
