@@ -397,7 +397,7 @@ export class SyncedPaths {
   #reportDropped(change) {
     if (change.missed && isDevelopment())
       this.#page.warn(
-        `an edit of \`${change.missed[0].path.join('.')}\` did nothing, because somebody has removed its item, which has no id. To get a rejection for that, give the list the rule \`{ kind: 'keyed' }\``,
+        `an edit of \`${change.missed[0].path.join('.')}\` did nothing, because somebody has removed its item, which has no id. To get a rejection for that, give the list the rule \`{ kind: 'keyed' }\`, or the name of its items' id as its rule`,
       )
     if (change.estimated) {
       const error = estimateError(change.estimated)
