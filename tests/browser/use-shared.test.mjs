@@ -199,6 +199,27 @@ describe('Vue', () => {
     })
   }
 
+  it('a loop builds few versions after a component has hydrated late', async (t) => {
+    const page = await open(
+      t,
+      initial,
+      `${PRELUDE}
+      const cards = useShared(board, 'cards')
+      void cards.value
+      body.innerHTML = '<p>rendered</p>'
+      vue.createSSRApp({
+        setup: () => ({ card: useShared(board, 'cards').value[0] }),
+        template: '<p>{{ card.text }}</p>',
+      }).mount(body)
+      const { link } = board[Symbol.for('conflux.shared')].document
+      const edit = link.edit.bind(link)
+      link.edit = (...args) => (calls.push(0), edit(...args))
+      for (let i = 1; i <= 500; i++) cards.value[1].text = 'write ' + i`,
+    )
+    await shows(page, 'write 500')
+    assert.ok((await page.evaluate('calls.length')) < 30)
+  })
+
   const RENDER = "render: () => vue.h('p', useBoard().text)"
   for (const [where, component] of Object.entries({
     'in setup()': `setup: () => void useBoard(), ${RENDER}`,

@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla'
 import { entry, openDocuments } from './documents.mjs'
 import { settle } from './stores.mjs'
 
-const { fromPinia, withFirstView } = await entry('vue')
+const { fromPinia, useShared, withFirstView } = await entry('vue')
 
 /** Only a page adopts a view while it renders. */
 const render = (page, first) => {
@@ -31,6 +31,18 @@ const setUp = async (t, options, state) => {
   }
   return { ann, page, connect, first: { state, index: ann.node.status().lastApplied } }
 }
+
+it('a loop of mutations on a first view is merged with newer changes', async (t) => {
+  const todos = Array.from({ length: 50 }, (_, id) => ({ id, done: false }))
+  const { ann, page, first, connect } = await setUp(t, { initial: { todos: [] } }, { todos })
+  ann.set('todos', todos.slice(1))
+  for (const todo of useShared(render(page, first), 'todos').value) todo.done = true
+  await connect()
+  assert.deepEqual(
+    ann.get().todos,
+    todos.slice(1).map(({ id }) => ({ id, done: true })),
+  )
+})
 
 /** Each attaches a store, and returns a function that adds an item to it. */
 const STORES = {

@@ -6,7 +6,7 @@ import { runInNewContext } from 'node:vm'
 import { createPinia, defineStore } from 'pinia'
 import * as vue from 'vue'
 import { initial as oracleState, mutations } from '../browser/oracle/data.js'
-import { entry, openDocuments } from './documents.mjs'
+import { concurrently, createShared, entry, openDocuments } from './documents.mjs'
 import { generator } from './random-edits.mjs'
 import { settle } from './stores.mjs'
 
@@ -32,7 +32,7 @@ const versionsOf = (t, page) =>
 for (const [framework, useShared] of Object.entries(HOOKS))
   describe(framework, () => {
     const open = async (t, length, options) => {
-      const initial = { todos: [], byId: {}, count: 0, title: '' }
+      const initial = { todos: [], rows: [], byId: {}, count: 0, title: '' }
       const pages = await openDocuments(t, { initial, ...options })
       pages.bob.set('todos', todosOf(length))
       await settle(pages.bob, pages.ann)
@@ -129,6 +129,98 @@ for (const [framework, useShared] of Object.entries(HOOKS))
       assert.deepEqual([bob.get().todos.length, ann.rejected], [400, []])
     })
 
+    // The limit is 20,000 bytes, and each single write fits.
+    for (const [name, write] of Object.entries({
+      'a large item after small ones'({ todos }) {
+        for (const todo of todos.value.slice(0, 3)) todo.text = '字'.repeat(600)
+        todos.value.push({ id: 'large', text: 'x'.repeat(17_500) })
+      },
+      'small items after a large `set`'({ ann, todos }) {
+        ann.set('title', 'x'.repeat(18_500))
+        for (const todo of todos.value.slice(0, 3)) todo.text = '字'.repeat(600)
+      },
+      'long keys'({ todos }) {
+        for (let i = 0; i < 50; i++) todos.value[0]['k'.repeat(1500) + i] = 1
+      },
+      'edits of items with long ids'({ todos, tick }) {
+        for (let i = 0; i < 50; i++) todos.value.push({ id: 'k'.repeat(1500) + i })
+        tick()
+      },
+    }))
+      it(`a long handler can save ${name}`, async (t) => {
+        const pages = await open(t, 21, { maxActionBytes: 20_000 })
+        pages.tick()
+        write(pages)
+        const written = pages.ann.get()
+        await pages.ann.settled()
+        await settle(pages.ann, pages.bob)
+        assert.deepEqual([pages.ann.rejected, pages.bob.get()], [[], written])
+      })
+
+    it('an item that is too large is rejected without the writes around it', async (t) => {
+      const { ann, bob, todos, tick } = await open(t, 30, { maxActionBytes: 20_000 })
+      tick()
+      todos.value.push({ id: 'large', text: 'x'.repeat(30_000) })
+      todos.value[0].done = false
+      await ann.settled()
+      await settle(ann, bob)
+      assert.deepEqual([ann.rejected, bob.get().todos.length], [['TOO_LARGE'], 30])
+      assert.equal(countDone(bob.get().todos), 29)
+    })
+
+    it('rows without an id are followed after a loop has been sent', async (t) => {
+      const { ann, bob, tick } = await open(t, 50)
+      bob.set('rows', [{ n: 1 }, { n: 2 }, { n: 3 }])
+      await settle(bob, ann)
+      const [rows, count] = ['rows', 'count'].map((key) => useShared(ann, key))
+      await concurrently(ann, bob, () => {
+        tick()
+        ann.gesture()()
+        count.value++
+        rows.value.shift()
+        for (const row of rows.value) row.n += 5
+        bob.set('rows', (all) => all.with(1, { n: 2, by: 'Bob' }))
+      })
+      assert.deepEqual(ann.get().rows, [{ n: 7, by: 'Bob' }, { n: 8 }])
+    })
+
+    it('a move calls a listener as often after a loop as before it', async (t) => {
+      const { ann, todos, tick } = await open(t, 50)
+      const rows = useShared(ann, 'rows')
+      const listener = t.mock.fn()
+      ann.subscribe(listener)
+      const move = () => {
+        listener.mock.resetCalls()
+        rows.value.push(todos.value.at(-1))
+        todos.value.pop()
+        return listener.mock.callCount()
+      }
+      assert.deepEqual([move(), tick(), move()], [2, undefined, 2])
+    })
+
+    it('a server refuses every write, however many there are', () => {
+      const board = createShared({ name: 'board', initial: { count: 0 } })
+      const count = useShared(board, 'count')
+      for (let i = 0; i < 50; i++) assert.throws(() => count.value++, { code: 'UNSUPPORTED' })
+      assert.equal(board.get().count, 0)
+    })
+
+    it('a key that is defined right after an early loop has its default', async (t) => {
+      const { create } = await openDocuments(t, { initial: { todos: todosOf(50) } })
+      const late = create()
+      for (const todo of useShared(late, 'todos').value) todo.done = true
+      const again = create({ ...late.options, initial: { title: 'New' } })
+      assert.equal(useShared(again, 'title').value, 'New')
+    })
+
+    it('an iterator in a local key is not used up', async (t) => {
+      const { ann, tick } = await open(t, 50, { local: ['title'] })
+      const steps = [1, 2].values()
+      tick()
+      useShared(ann, 'title').value = steps
+      assert.deepEqual([...steps], [1, 2])
+    })
+
     it('a listener reads each write, and its versions do not stay in memory', async (t) => {
       setFlagsFromString('--expose-gc')
       const heap = () => (runInNewContext('gc')(), process.memoryUsage().heapUsed)
@@ -221,13 +313,61 @@ it('Vue: a listener reads current computed values, and each watcher runs once', 
   stopWatching()
 })
 
+it('Vue: a listener is also called for a write that Vue does not notice', async (t) => {
+  const { ann } = await openDocuments(t, { initial: { todos: todosOf(1) } })
+  // Otherwise the change of `pending` would call the listener too.
+  t.after(ann.gesture({ hold: true }).cancel)
+  const listener = t.mock.fn()
+  ann.subscribe(listener)
+  delete vue.toRaw(forVue.useShared(ann, 'todos').value[0]).done
+  await undefined
+  assert.equal(listener.mock.callCount(), 1)
+})
+
+for (const [name, follow] of Object.entries({
+  'a listener': (page, _, run) => page.subscribe(run),
+  'a synchronous watcher': (_, source, run) => vue.watch(source, run, { flush: 'sync' }),
+}))
+  it(`Vue: an attached store and a selector have each write of ${name} at once`, async (t) => {
+    const { ann, bob } = await openDocuments(t, { initial: {} })
+    const store = defineStore('app', { state: () => ({ n: 0 }) })(createPinia())
+    ann.attach('app', forVue.fromPinia(store))
+    const app = forVue.useShared(ann, 'app')
+    const selected = forVue.useProvisional(ann, (state) => state.app.n)
+    const seen = [selected.value]
+    const stop = follow(
+      ann,
+      () => app.value.n,
+      () => {
+        stop()
+        seen.push(store.n, selected.value)
+        app.value.n = 5
+        seen.push(selected.value)
+        store.n++
+      },
+    )
+    app.value.n = 1
+    await settle(ann, bob)
+    assert.deepEqual([seen, bob.get().app.n], [[0, 1, 1, 5], 6])
+  })
+
+it("a loop in one framework is saved if it runs inside the other one's sort", async (t) => {
+  const { ann, bob } = await openDocuments(t, { initial: { todos: todosOf(50), count: 0 } })
+  const [todos, count] = [HOOKS.Svelte(ann, 'todos'), HOOKS.Vue(ann, 'count')]
+  todos.value.forEach((todo) => (todo.done = true))
+  let calls = 0
+  todos.value.sort((a, b) => ((count.value = ++calls), b.id - a.id))
+  await settle(ann, bob)
+  assert.deepEqual([bob.get().count, bob.get().todos[0].id], [calls, 49])
+})
+
 it('Vue: a watcher that reads the document during a reverse sees each item once', async (t) => {
   const { ann } = await openDocuments(t, { initial: { todos: todosOf(50) } })
   const todos = forVue.useShared(ann, 'todos')
   todos.value.forEach((todo) => (todo.done = true))
   const counts = new Set()
   const count = () => counts.add(new Set(ann.get().todos).size)
-  const stop = vue.watch(() => todos.value[0], count, { flush: 'sync' })
+  const stop = vue.watch(() => todos.value[49], count, { flush: 'sync' })
   todos.value.reverse()
   stop()
   assert.deepEqual([...counts], [50])

@@ -52,7 +52,7 @@ const committed = rendered('state', subscribeTo, (node) => node.getState())
 const provisional = rendered(
   'state',
   (node, callback) => {
-    if (isShared(node)) return node.subscribe(callback)
+    if (isShared(node)) return subscribeTo(node, callback, 'first')
     let last = node.getProvisionalState()
     return node.on('provisional', (/** @type {unknown} */ state) => {
       const isRepeat = state === last
@@ -93,15 +93,8 @@ const nodeStatus = rendered(
   lastStatus,
 )
 
-/**
- * The status of an undo history, or of a document of `createShared`.
- * @type {Source}
- */
-const ownStatus = {
-  watch: subscribeTo,
-  read: (owner) => owner.status(),
-  first: (owner) => internalsOf(owner)?.first.status ?? owner.status(),
-}
+/** The status of an undo history, or of a document of `createShared`. */
+const ownStatus = rendered('status', subscribeTo, (owner) => owner.status())
 
 /** @param {unknown} source */
 const statusOf = (source) => (isShared(source) ? ownStatus : nodeStatus)

@@ -1,11 +1,8 @@
 // Finds the records of a list or object by id. The index is updated from the difference between two
 // versions.
 import { differenceOf, keysOf } from '../sync/data/difference.js'
-import { isPlain, isSameKind } from '../sync/data/values.js'
+import { isPlain, isSameKind, isSameList } from '../sync/data/values.js'
 import { itemId } from '../sync/data/item-identity.js'
-
-/** @type {(a: unknown[], b: unknown[]) => boolean} */
-const isSameList = (a, b) => a === b || (a.length === b.length && a.every((it, i) => it === b[i]))
 
 export class RecordIndex {
   #scope

@@ -24,13 +24,14 @@ class Records {
   /**
    * @param {SharedSource<any>} shared
    * @param {string} key
-   * @param {Source} source The key's whole value.
    */
-  constructor(shared, key, source) {
+  constructor(shared, key) {
+    this.#source = keyOf(key)
+    // Throws unless `shared` is a document or a history.
+    this.#source.first(shared)
     const scope = scopeOf(shared, [key])
     this.#shared = shared
     this.#key = key
-    this.#source = source
     this.#index = new RecordIndex(scope)
     this.#first = new RecordIndex(scope)
   }
@@ -92,10 +93,7 @@ const all = /* @__PURE__ */ new WeakMap()
 const recordsOf = (shared, key) => {
   const known = all.get(shared)?.get(key)
   if (known) return known
-  const source = keyOf(key)
-  // Throws unless `shared` is a document or a history.
-  source.first(shared)
-  const records = new Records(shared, key, source)
+  const records = new Records(shared, key)
   all.set(shared, (all.get(shared) ?? new Map()).set(key, records))
   return records
 }

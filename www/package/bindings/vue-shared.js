@@ -58,7 +58,7 @@ const vue = {
 
 /**
  * A second tree for each document's mutable state. It shows the server's values to the components
- * that hydrate after the first tree has moved on.
+ * that hydrate after the first tree has moved on. It outlives them, so it skips staged writes.
  * @type {WeakMap<MutableState, MutableState>}
  */
 const lateStates = /* @__PURE__ */ new WeakMap()
@@ -96,7 +96,8 @@ export const useShared = (shared, key) => {
     const { source, rendered, state } = current.value
     if (!pinned?.add(state) || state.pin(key, rendered)) return state
     let late = lateStates.get(state)
-    while (!late?.pin(key, rendered)) lateStates.set(state, (late = new MutableState(source, vue)))
+    while (!late?.pin(key, rendered)) late = new MutableState(source, vue, 'version')
+    lateStates.set(state, late)
     pinned.add(late)
     void hasHydrated.value
     return late

@@ -51,10 +51,11 @@ export const isUnwrapped = (source) => {
 }
 
 /**
- * When a document calls a listener. With `write`, as for an app's listeners, it is called for each
- * write. With `first`, it is called before those. With `version`, it is called only once for the
- * writes that a handler has staged (mutation-writer.js), so it may read the state at no extra cost.
- * @typedef {'first' | 'write' | 'version'} Timing
+ * When a document calls a listener, in the order of the calls. With `first`, it is called for each
+ * write. With `version`, it is called only once for the writes that a handler has staged
+ * (mutation-writer.js), so it may read the state at no extra cost. The app's listeners have
+ * `write`, and are also called for each write.
+ * @typedef {'first' | 'version' | 'write'} Timing
  */
 export const TIMING = /* @__PURE__ */ Symbol.for('conflux.timing')
 

@@ -2,7 +2,7 @@
 import { call, fail, withApplied } from '../common/errors.js'
 import { hostOf } from '../common/host-of.js'
 import { badArgument } from '../common/options.js'
-import { TIMING, DOCUMENT, followNode, isShared } from '../common/source.js'
+import { DOCUMENT, TIMING, followNode, isShared } from '../common/source.js'
 import { Exactness } from './exactness.js'
 import { Recorder } from './recorder.js'
 import { Replay } from './replay.js'

@@ -63,7 +63,7 @@ const SEEDS: [(&str, &str); 27] = [
     ("browser/ordinary-fields.", "5"),
     ("node/grids.", "150"),
     ("mutable-state.", "30"),
-    ("mutation-loops.", "30"),
+    ("node/mutation-loops.", "30"),
     ("gesture-undo.", "30"),
     ("text-random.", "10"),
     ("migration-random.", "200"),

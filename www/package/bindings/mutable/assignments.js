@@ -1,15 +1,12 @@
 // Turns the values that the app assigns into branches. A branch has only one position in the
 // document. So assigning an object that is already in the document copies it, and assigning one
 // that was removed moves it back in.
-import { MAX_DEPTH, groupBy, isContainer, map } from '../../sync/data/values.js'
+import { MAX_DEPTH, groupBy, isContainer, shallowCopy } from '../../sync/data/values.js'
 import { Branch } from './branch.js'
 import { forward } from './traps.js'
 import { toData } from '../../sync/data/without-proxies.js'
 
 /** @import { MutableState } from './mutable-state.js' */
-
-/** @type {(value: any) => any} */
-const shallowCopy = (value) => map(value, (part) => part)
 
 /** @param {Branch} branch */
 const isInList = ({ parent }) => Boolean(parent?.isList)

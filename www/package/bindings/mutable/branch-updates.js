@@ -1,6 +1,6 @@
 // Updates the branches to a state that did not come from their own mutations, for example after a
 // remote change. Each branch stays with its object, also if that leaves the document and returns.
-import { own } from '../../sync/data/values.js'
+import { isSameList, map, own, shallowCopy } from '../../sync/data/values.js'
 import { findMoved, matchParts, recordsById } from '../../sync/data/item-identity.js'
 import { Branch, KEYS, dataOf, partOf } from './branch.js'
 
@@ -57,11 +57,10 @@ export class BranchUpdates {
     if (branch.data === data && !branch.hasForeignParts) return
     const { parts, hasForeignParts, isList } = branch
     branch.hasForeignParts = false
-    const [old, before] = [branch.mapParts((part) => part), branch.mapParts(dataOf)]
+    const old = shallowCopy(parts)
+    const before = isList ? parts.map(dataOf) : map(parts, dataOf)
     const [oldKeys, keys] = [parts, data].map((it) => (isList ? [] : Object.keys(it)))
-    const hasSameKeys = isList
-      ? parts.length === data.length
-      : oldKeys.length === keys.length && keys.every((key, i) => key === oldKeys[i])
+    const hasSameKeys = isList ? parts.length === data.length : isSameList(oldKeys, keys)
     const longer = parts.length > data.length ? parts : data
     const changed = [...(isList ? longer.keys() : new Set([...oldKeys, ...keys]))].filter(
       (key) => hasForeignParts || !Object.is(before[key], data[key]),

@@ -91,11 +91,6 @@ export class Branch {
     return this.#parts !== undefined
   }
 
-  /** @type {(change: (part: unknown) => unknown) => any} */
-  mapParts(change) {
-    return this.isList ? this.parts.map(change) : map(this.parts, change)
-  }
-
   /** @returns {Place} */
   get place() {
     return this.parent ? this.placeIn(this.parent) : /** @type {Place} */ (this.ownPlace)
@@ -111,11 +106,7 @@ export class Branch {
    * @returns {Branch[]}
    */
   get path() {
-    return [this, ...(this.parent?.path ?? [])]
-  }
-
-  get ids() {
-    return this.path.map(({ place }) => place.id)
+    return this.parent ? [this, ...this.parent.path] : [this]
   }
 
   /** @returns {Branch} */
@@ -165,7 +156,7 @@ export class Branch {
       (key) => Object.is(dataOf(parts[key]), data[key]) && key in parts === key in data,
     )
     if (isSame) return data
-    const copy = this.isList ? (this.#items ??= this.mapParts(dataOf)) : { ...data }
+    const copy = this.isList ? (this.#items ??= parts.map(dataOf)) : { ...data }
     for (const key of keys)
       if (Object.hasOwn(parts, key)) copy[key] = dataOf(parts[key])
       else delete copy[key]

@@ -4,12 +4,13 @@
 // All hooks of a document share one tree of branches, and each branch has one proxy.
 import { internalsOf, isUnwrapped, subscribeTo } from '../../common/source.js'
 import { scopeOf } from '../../sync/data/item-identity.js'
-import { MutationWriter } from '../../sync/document/mutation-writer.js'
+import { ABSENT, MutationWriter } from '../../sync/document/mutation-writer.js'
 import { Assignments } from './assignments.js'
 import { BranchUpdates } from './branch-updates.js'
 import { Branch, KEYS, dataOf } from './branch.js'
 import { trapsOf } from './traps.js'
 
+/** @import { Timing } from '../../common/source.js' */
 /** @import { SharedSource } from '../../types/shared.js' */
 /**
  * @typedef {object} Reactivity What the tree needs of a framework.
@@ -37,16 +38,14 @@ export const mutableStateOf = (source, reactivity) => {
   return state
 }
 
-/** @type {(source: SharedSource<any>, state: WeakRef<MutableState>) => void} */
-const subscribeWeakly = (source, state) => {
+/** @type {(source: SharedSource<any>, state: WeakRef<MutableState>, timing: Timing) => void} */
+const subscribeWeakly = (source, state, timing) => {
   const update = () => (state.deref() ? state.deref()?.update() : stop())
-  // First, so that the app's listeners read current `computed` values.
-  const stop = subscribeTo(source, update, 'first')
+  const stop = subscribeTo(source, update, timing)
 }
 
 const NOT_SAVED =
   'conflux: an edit was not saved: its item was removed, or has no `id` to find it by'
-const ABSENT = /* @__PURE__ */ Symbol()
 
 /** @type {(branch: Branch, key: any) => unknown} */
 const partAt = ({ parts }, key) => (key in parts ? parts[key] : ABSENT)
@@ -88,12 +87,13 @@ export class MutableState {
   /**
    * @param {SharedSource<any>} source
    * @param {Reactivity} reactivity
+   * @param {Timing} timing With `first`, `computed` values are current after another tree's write.
    */
-  constructor(source, reactivity) {
+  constructor(source, reactivity, timing = 'first') {
     this.source = source
     this.reactivity = reactivity
     this.#writer = new MutationWriter(this)
-    subscribeWeakly(source, new WeakRef(this))
+    subscribeWeakly(source, new WeakRef(this), timing)
   }
 
   /** @param {string} key */
@@ -182,11 +182,11 @@ export class MutableState {
 
   /** @type {(branch: Branch, replaced: Map<any, unknown>) => void} */
   #commit(branch, replaced) {
-    const keys = [...replaced.keys()].filter(
-      (key) => !Object.is(replaced.get(key), partAt(branch, key)),
-    )
-    if (keys.length === 0) return
-    const old = keys.map((key) => replaced.get(key)).filter((part) => part instanceof Branch)
+    for (const [key, part] of replaced)
+      if (Object.is(part, partAt(branch, key))) replaced.delete(key)
+    if (replaced.size === 0) return
+    const keys = [...replaced.keys()]
+    const old = [...replaced.values()].filter((part) => part instanceof Branch)
     for (const part of old) branch.release(part)
     this.#assignments.adopt(branch, keys)
     for (const part of old) if (!part.parent) this.#updates.remove(part, branch)
@@ -196,17 +196,21 @@ export class MutableState {
       for (const key of keys.some(isAddedOrDeleted) ? [...keys, KEYS] : keys)
         this.reactivity.trigger(branch, key)
 
-    if (branch.root === this.root) this.#save(branch, keys)
+    if (branch.root === this.root) this.#save(branch, keys, replaced)
     else if (branch.root.isGone) console.warn(NOT_SAVED)
-    else this.#writer.checkUnsaved(() => branch.root !== this.root && branch.ids)
+    else this.#writer.checkUnsaved(branch)
     this.#assignments.finishMoves(old.length > 0)
   }
 
-  /** @type {(branch: Branch, keys: string[]) => void} */
-  #save({ path, parts }, keys) {
-    const values = keys.map((key) => dataOf(parts[key]))
+  /** @type {(branch: Branch, keys: string[], replaced: Map<any, unknown>) => void} */
+  #save(branch, keys, replaced) {
     try {
-      this.#writer.save(path.at(-2)?.key ?? keys[0], values, path.length)
+      this.#writer.save({
+        branch,
+        keys,
+        before: (key) => dataOf(replaced.get(key)),
+        after: (key) => dataOf(partAt(branch, key)),
+      })
     } finally {
       // The source may have ignored the edit.
       this.#state = undefined

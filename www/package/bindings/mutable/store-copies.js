@@ -1,6 +1,6 @@
 // Converts between a store's mutable objects and the immutable data that `attach` needs. Whatever
 // has not changed keeps its identity, on both sides.
-import { MAX_DEPTH, isContainer, map } from '../../sync/data/values.js'
+import { MAX_DEPTH, isContainer, isSameList, map } from '../../sync/data/values.js'
 
 /** @type {(value: any) => boolean} */
 export const isMutable = (value) =>
@@ -23,10 +23,7 @@ const contentsOf = (value) => {
 }
 
 /** @type {(a: object, b: object) => boolean} */
-export const isShallowEqual = (a, b) => {
-  const [one, other] = [contentsOf(a), contentsOf(b)]
-  return one.length === other.length && one.every((it, i) => Object.is(it, other[i]))
-}
+export const isShallowEqual = (a, b) => isSameList(contentsOf(a), contentsOf(b))
 
 export class StoreCopies {
   #toRaw

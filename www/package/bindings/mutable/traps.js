@@ -49,7 +49,8 @@ export const trapsOf = (state, branch) => ({
   ownKeys: () => Reflect.ownKeys(state.current(branch).parts),
   getOwnPropertyDescriptor(parts, key) {
     const descriptor = Reflect.getOwnPropertyDescriptor(parts, key)
-    return descriptor && { ...descriptor, value: state.proxyOf(parts[key]) }
+    if (descriptor) descriptor.value = state.proxyOf(parts[key])
+    return descriptor
   },
   set(parts, key, value, receiver) {
     if (value === TOUCH) return true

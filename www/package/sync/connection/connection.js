@@ -277,6 +277,10 @@ export class Connection {
     return this.#paths.hasUnsent
   }
 
+  get isLongHandler() {
+    return this.#paths.isLongHandler
+  }
+
   get reporting() {
     return this.#paths.reporting
   }
@@ -468,9 +472,9 @@ export class Connection {
    * @param {Slices} after
    * @param {string} label
    * @param {Action} [action] The action, if it has changed a slice that is shared by actions.
-   * @param {Pick<Dispatch, 'forms' | 'joinsLast'>} [options]
+   * @param {Pick<Dispatch, 'forms' | 'isStaged'>} [options]
    */
-  edit(before, after, label, action, { forms, joinsLast } = {}) {
+  edit(before, after, label, action, { forms, isStaged } = {}) {
     const fields = this.#fields
     // A form has merged its texts already.
     const input = fields && !forms?.length ? currentInput() : undefined
@@ -480,7 +484,7 @@ export class Connection {
       after: this.#converter.toJson(after, before),
       label,
       forms,
-      joinsLast,
+      isStaged,
       input,
     })
     // This runs right after the change is sent, so the store's next edit starts from the merged text.

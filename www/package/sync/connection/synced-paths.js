@@ -7,6 +7,7 @@ import { CHANGE, LOAD } from '../data/change.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { META, getIn, isContainer } from '../data/values.js'
+import { MAX_BETWEEN } from '../merge/compare.js'
 import { fingerprint } from '../merge/identity.js'
 import { MergeWriter } from '../merge/merge-writer.js'
 import { PatchWriter } from '../patches/patch-writer.js'
@@ -174,7 +175,7 @@ export class SyncedPaths {
     if (!this.#batch) queueMicrotask(() => this.flush())
     this.#batch ??= { dispatches: [], later: [] }
     const { dispatches } = this.#batch
-    const joined = dispatch.joinsLast && dispatches.pop()
+    const joined = dispatch.isStaged && dispatches.at(-1)?.isStaged && dispatches.pop()
     dispatches.push(joined ? { ...joined, after, input: dispatch.input ?? joined.input } : dispatch)
   }
 
@@ -185,6 +186,11 @@ export class SyncedPaths {
 
   get hasUnsent() {
     return this.#batch !== undefined
+  }
+
+  /** Whether the writer will ignore the states between the handler's further dispatches. */
+  get isLongHandler() {
+    return (this.#batch?.dispatches.length ?? 0) >= MAX_BETWEEN
   }
 
   /** Starts a gesture, and returns a function that ends it. */

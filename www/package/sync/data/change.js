@@ -41,8 +41,8 @@
  * @property {Slices} after
  * @property {string} label
  * @property {Slices[]} [between] The intermediate states, if it stands for several dispatches.
- * @property {boolean} [joinsLast] It replaces the result of the previous dispatch, which then
- *   need not stay in memory.
+ * @property {boolean} [isStaged] It has a document's staged writes. Such dispatches in a row are
+ *   joined, so that their states do not stay in memory.
  * @property {boolean} [isImport] It adds data that a device has saved.
  * @property {{ onSettled(isApplied: boolean): void }[]} [forms] The forms that it saves. Such a
  *   change is never typing, and all of its edits that find no item are reported.

@@ -45,6 +45,14 @@ export const map = (value, change) =>
     ? Array.from(value, change)
     : Object.fromEntries(Object.entries(value).map(([key, part]) => [key, change(part, key)]))
 
+/** @type {(value: any) => any} */
+export const shallowCopy = (value) =>
+  Array.isArray(value) ? [...value] : map(value, (part) => part)
+
+/** @type {(a: unknown[], b: unknown[]) => boolean} */
+export const isSameList = (a, b) =>
+  a === b || (a.length === b.length && a.every((item, i) => Object.is(item, b[i])))
+
 /** @type {(state: any, keys: string[]) => Record<string, any>} */
 export const pick = (state, keys) => Object.fromEntries(keys.map((key) => [key, state[key]]))
 

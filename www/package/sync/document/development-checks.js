@@ -9,6 +9,7 @@ import { MutationFinder } from './mutation-finder.js'
 /** @import { Converter } from '../data/converter.js' */
 /** @import { Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
+/** @import { Branch } from './mutation-writer.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 
 /**
@@ -23,6 +24,12 @@ const changedPath = (before, after, scope) => {
   return key === undefined ? [] : [key, ...changedPath(before[key], after[key], enter(scope, key))]
 }
 
+/**
+ * The id of an object, or else of the nearest one around it that has an id.
+ * @param {Branch} branch
+ */
+const nearestId = ({ path }) => path.map(({ place }) => place.id).find((id) => id !== undefined)
+
 export class DevelopmentChecks {
   #document
   #scope
@@ -31,7 +38,7 @@ export class DevelopmentChecks {
   #checkValues
   #mutations = new MutationFinder()
   #isQueued = false
-  /** @type {(() => unknown[] | false)[]} */ #unsavedWrites = []
+  /** @type {{ branch: Branch, root: Branch }[]} */ #unsavedWrites = []
   /** How many loads or remote changes the app's watchers may be reacting to. */
   #reactions = 0
 
@@ -102,14 +109,14 @@ export class DevelopmentChecks {
   /**
    * Vue or Svelte has written to an object that the app had taken out of the document. That is
    * fine if the handler puts it back, or if the app has deleted it.
-   * @param {() => unknown[] | false} idsOf The ids of the object and of those around it, unless it
-   *   is back.
+   * @param {Branch} branch
+   * @param {Branch} root The root of its tree.
    */
-  afterUnsavedWrite(idsOf) {
-    if (this.#unsavedWrites.push(idsOf) > 1) return
+  afterUnsavedWrite(branch, root) {
+    if (this.#unsavedWrites.push({ branch, root }) > 1) return
     queueMicrotask(() => {
-      const outside = this.#unsavedWrites.splice(0).map((it) => it())
-      const ids = outside.flatMap((ids) => (ids ? [ids.find((id) => id !== undefined)] : []))
+      const outside = this.#unsavedWrites.splice(0).filter((it) => it.branch.root !== it.root)
+      const ids = outside.map(({ branch }) => nearestId(branch))
       const records = ids.length > 0 && recordsById(this.#document.state, this.#scope)
       if (records && ids.some((id) => id === undefined || records.has(id)))
         this.#warn(

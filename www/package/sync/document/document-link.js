@@ -20,6 +20,7 @@ import { DevelopmentChecks } from './development-checks.js'
 import { DocumentLoad } from './document-load.js'
 import { FormSaves } from './form-saves.js'
 import { ViewHandover } from './view-handover.js'
+import { sizeOfWrite } from './write-size.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { SharedOptions, SharedStatus } from '../../types/shared.js' */
@@ -29,6 +30,7 @@ import { ViewHandover } from './view-handover.js'
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { UnsavedWork } from '../merge/unsaved-work.js' */
 /** @import { StoreOptions } from '../node/node-options.js' */
+/** @import { Write } from './mutation-writer.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 /** @typedef {'dropped' | 'unconfirmed' | 'estimated'} Handback */
 /**
@@ -59,6 +61,8 @@ const nodeOptionsOf = (given) => {
 
 /** After this many ms, the app has probably forgotten to end a held gesture. */
 const LONG_HOLD = 30_000
+/** Replaces a higher limit for a change's bytes, so that the estimate of a cycle ends soon. */
+const MAX_STAGED = 2 ** 24
 
 /**
  * The values that identify the user, but are not part of the document's key in create-shared.js:
@@ -98,6 +102,8 @@ export class DocumentLink {
   /** @type {(() => void) | undefined} */ #stopCollecting
   /** @type {SharedStatus['error']} */ #error = null
   #isOutdated = false
+  /** The estimated size of the staged writes since the last other edit. */
+  #stagedSize = 0
   /** `pending` in the last result of `status`. */
   #shownPending = 0
   /**
@@ -210,17 +216,25 @@ export class DocumentLink {
     this.#connection.flush()
   }
 
-  /** The estimates of mutation-writer.js are rough, and a character has up to three bytes. */
-  get stagingLimit() {
-    return this.#connection.hasUnsent ? (this.host?.maxBytes ?? Infinity) / 8 : 0
+  /**
+   * Staged writes become one dispatch, and a change that is too large can be split only between
+   * dispatches. The estimate is rough, and a character has up to six bytes.
+   * @param {Write} write
+   */
+  canStage(write) {
+    if (!this.#connection.isLongHandler) return false
+    const limit = Math.min(this.host?.maxBytes ?? Infinity, MAX_STAGED) / 8
+    this.#stagedSize += sizeOfWrite(write, limit)
+    return this.#stagedSize < limit
   }
 
-  /** @type {(before: Slices, after: Slices, joinsLast?: boolean) => void} */
-  edit(before, after, joinsLast) {
+  /** @type {(before: Slices, after: Slices, isStaged?: boolean) => void} */
+  edit(before, after, isStaged) {
+    if (!isStaged) this.#stagedSize = 0
     // An attached store may notify after the handler's change is sent, which would split its step.
     if (!this.#connection.hasUnsent) queueMicrotask(() => this.#document.collect())
     const forms = this.forms.unsent.splice(0)
-    this.#connection.edit({ doc: before }, { doc: after }, 'set', undefined, { forms, joinsLast })
+    this.#connection.edit({ doc: before }, { doc: after }, 'set', undefined, { forms, isStaged })
     // The edits may turn out to need no change.
     queueMicrotask(this.#updatePending)
     this.checks?.edit(before, after)

@@ -4,16 +4,13 @@ import { call } from '../../common/errors.js'
 /** @import { Timing } from '../../common/source.js' */
 
 export class DocumentListeners {
-  /** @type {Set<() => void>} */ #first = new Set()
-  /** @type {Set<() => void>} */ #others = new Set()
-  /**
-   * Those of `#others` that have the timing `write`.
-   * @type {Set<() => void>}
-   */
-  #ofEachWrite = new Set()
+  /** @type {Record<Timing, Set<() => void>>} */
+  #byTiming = { first: new Set(), version: new Set(), write: new Set() }
   /** True if the listeners with the timing `version` have not been called for a staged write. */
   #isBehind = false
-  /** @type {(() => void)[] | undefined} */ #postponed
+  #isPostponing = false
+  /** How many calls the app's listeners are owed. */
+  #postponed = 0
   /** True while the listeners run because of this page's own edit. */
   isEditing = false
   /**
@@ -24,65 +21,64 @@ export class DocumentListeners {
 
   /** @type {(listener: () => void, timing?: Timing) => void} */
   add(listener, timing = 'version') {
-    if (timing === 'first') this.#first.add(listener)
-    else this.#others.add(listener)
-    if (timing === 'write') this.#ofEachWrite.add(listener)
+    this.#byTiming[timing].add(listener)
   }
 
   /** @param {() => void} listener */
   delete(listener) {
-    for (const set of [this.#first, this.#others, this.#ofEachWrite]) set.delete(listener)
+    for (const listeners of Object.values(this.#byTiming)) listeners.delete(listener)
   }
 
   /** @param {boolean} isEdit */
   callAll(isEdit) {
     this.#isBehind = false
-    this.#callFirst()
-    this.#call([...this.#others], isEdit)
+    this.#call(['first', 'version', 'write'], isEdit)
   }
 
   callForStagedWrite() {
     this.#isBehind = true
-    this.#callFirst()
-    this.#call([...this.#ofEachWrite], true)
+    this.#call(['first', 'write'])
   }
 
   /** Calls the listeners that `callForStagedWrite` has skipped. */
   catchUp() {
     if (!this.#isBehind) return
     this.#isBehind = false
-    const skipped = [...this.#others].filter((listener) => !this.#ofEachWrite.has(listener))
-    this.#call(skipped, true)
+    this.#call(['version'])
   }
 
   /**
-   * Runs `edit` with only the `first` listeners. Returns a function that calls the others, if any.
+   * Runs `edit` without the app's listeners. Returns a function that calls them, if there are any.
    * @param {() => void} edit
    */
   postpone(edit) {
-    const outer = this.#postponed
-    /** @type {(() => void)[]} */
-    const calls = (this.#postponed = [])
+    const wasPostponing = this.#isPostponing
+    this.#isPostponing = true
     try {
       edit()
     } finally {
-      this.#postponed = outer
+      this.#isPostponing = wasPostponing
     }
-    return calls.length > 0 ? () => calls.forEach((run) => run()) : undefined
+    return this.#postponed > 0 ? this.callPostponed : undefined
   }
 
-  #callFirst() {
-    for (const listener of this.#first) call(listener)
+  callPostponed = () => {
+    let count = this.#postponed
+    this.#postponed = 0
+    while (count-- > 0) this.#call(['write'])
   }
 
-  /** @type {(listeners: (() => void)[], isEdit: boolean) => void} */
-  #call(listeners, isEdit) {
-    if (listeners.length === 0) return
-    if (this.#postponed) return void this.#postponed.push(() => this.#call(listeners, isEdit))
+  /** @type {(timings: Timing[], isEdit?: boolean) => void} */
+  #call(timings, isEdit = true) {
     const wasEditing = this.isEditing
     this.isEditing ||= isEdit
     call(this.batch, () => {
-      for (const listener of listeners) if (this.#others.has(listener)) call(listener)
+      for (const timing of timings) {
+        const listeners = this.#byTiming[timing]
+        if (listeners.size === 0) continue
+        if (timing === 'write' && this.#isPostponing) this.#postponed++
+        else for (const listener of [...listeners]) if (listeners.has(listener)) call(listener)
+      }
     })
     this.isEditing = wasEditing
   }

@@ -47,12 +47,10 @@ export class EarlyWork {
   /**
    * @param {Slices} changes
    * @param {Slices} [shown] The placeholder state that the user has edited, if the page shows one.
-   * @param {boolean} [joinsLast] The edit starts from the result of the last one.
    */
-  edit(changes, shown, joinsLast) {
+  edit(changes, shown) {
     const last = this.#groups.at(-1)
-    const continues = last?.calls.length === 0 && (joinsLast || !shown)
-    const group = continues ? last : this.#startGroup(shown)
+    const group = last && !shown && last.calls.length === 0 ? last : this.#startGroup(shown)
     group.values = { ...group.values, ...changes }
     this.count++
   }

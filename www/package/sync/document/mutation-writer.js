@@ -2,37 +2,45 @@
 // version of a list is a copy of it, so a handler's later writes are only staged: the document
 // builds one version for all of them when somebody reads its state, or at the end of the handler.
 import { internalsOf, isUnwrapped } from '../../common/source.js'
-import { pick } from '../data/values.js'
+import { pick, shallowCopy } from '../data/values.js'
 import { DATA } from '../data/without-proxies.js'
 
 /** @import { SharedSource } from '../../types/shared.js' */
+/** @import { Place } from '../data/item-identity.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { SharedDocument } from './shared-document.js' */
-/** @typedef {{ source: SharedSource<any>, root: { data: Slices } }} Tree */
+/**
+ * @typedef {{ data: any, key: any, place: Place, path: Branch[], root: Branch }} Branch What the
+ *   document needs of bindings/mutable/branch.js.
+ */
+/** @typedef {{ source: SharedSource<any>, root: Branch }} Tree */
+/**
+ * @typedef {object} Write One assignment, deletion, or call of a list's method.
+ * @property {Branch} branch
+ * @property {any[]} keys The keys of `branch` that it has changed.
+ * @property {(key: any) => unknown} before A key's data before the write, or `ABSENT`.
+ * @property {(key: any) => unknown} after
+ */
+
+export const ABSENT = /* @__PURE__ */ Symbol()
+
+/** This many of a handler's writes are never staged, so most handlers need no staging at all. */
+const UNSTAGED = 20
 
 /**
- * This many of a handler's writes get a version each. merge/compare.js looks at no more than these
- * to tell edits from replacements, so staging the others does not alter the change that is sent.
+ * The tree's data without its last write.
+ * @type {(write: Write) => Slices}
  */
-const UNSTAGED = 21
-/** A generous estimate for a number, or for one step of a path, in a change. */
-const BYTES = 32
-
-/**
- * Estimates the size of these values as JSON, and stops counting above `limit`.
- * @type {(values: unknown[], limit: number) => number}
- */
-const sizeOf = (values, limit) => {
-  const queue = [...values]
-  let size = 0
-  for (const value of queue) {
-    size += typeof value === 'string' ? value.length + 3 : BYTES
-    if (size > limit) break
-    if (typeof value !== 'object' || value === null) continue
-    const parts = Symbol.iterator in value ? value : Object.entries(value).flat()
-    for (const part of /** @type {Iterable<unknown>} */ (parts)) queue.push(part)
+const dataBefore = ({ branch, keys, before }) => {
+  let parts = keys.map((key) => [key, before(key)])
+  for (const { data, key } of branch.path) {
+    const copy = shallowCopy(data)
+    for (const [name, part] of parts)
+      if (part === ABSENT) delete copy[name]
+      else copy[name] = part
+    parts = [[key, copy]]
   }
-  return size
+  return parts[0][1]
 }
 
 export class MutationWriter {
@@ -41,8 +49,6 @@ export class MutationWriter {
   #document
   /** The number of writes in the running handler. */
   #count = 0
-  /** The estimated size of the writes since the last one that got a version of its own. */
-  #size = 0
   /**
    * The top-level keys that have staged writes.
    * @type {Set<string>}
@@ -60,30 +66,28 @@ export class MutationWriter {
   }
 
   /**
-   * Saves a write that the tree has made under a top-level key.
-   * @param {string} key
-   * @param {unknown[]} values What was written.
-   * @param {number} depth The length of each value's path.
+   * Saves a write that the tree has made.
+   * @param {Write} write
    */
-  save(key, values, depth) {
+  save(write) {
+    const { branch, keys, before, after } = write
+    // For example, an item has replaced its own copy.
+    if (keys.every((key) => Object.is(before(key), after(key)))) return
     const { source, root } = this.#tree
     const document = this.#document
+    const key = branch.path.at(-2)?.key ?? keys[0]
     if (this.#count++ === 0) queueMicrotask(() => this.#endHandler())
-    const mustSet = !this.hasStaged && (this.#count <= UNSTAGED || !isUnwrapped(source))
-    if (!document || mustSet) {
-      const data = root.data[key]
-      // Pass the data in the form of a proxy, so that `set` does not search it for proxies.
-      return void source.set(key, { [DATA]: () => data })
-    }
-    this.#keys.add(key)
     // An attached store must show the write at once, and `undefined` must become the key's default.
-    const mustBuild = document.attachments.has(key) || (depth === 1 && values[0] === undefined)
-    const limit = mustBuild ? 0 : document.stagingLimit
-    if (limit < Infinity) this.#size += values.length * depth * BYTES + sizeOf(values, limit)
-    // A change that is too large is sent in parts, and can only be split between two versions.
-    const isStaged = this.#size < limit
-    if (!isStaged) this.#size = 0
-    document.write(this.#take, isStaged)
+    const mustSet = document?.attachments.has(key) || (branch === root && after(key) === undefined)
+    if (this.#count > UNSTAGED && !mustSet && isUnwrapped(source) && document?.canStage(write)) {
+      this.#keys.add(key)
+      return document.stage(this.#take)
+    }
+    // The write may be too large to be sent with the staged ones.
+    if (this.hasStaged) document?.buildStaged(() => this.#take(dataBefore(write)))
+    const data = root.data[key]
+    // Pass the data in the form of a proxy, so that `set` does not search it for proxies.
+    source.set(key, { [DATA]: () => data })
   }
 
   /**
@@ -91,22 +95,24 @@ export class MutationWriter {
    * @param {() => void} write
    */
   withoutListeners(write) {
-    return this.#document ? this.#document.listeners.postpone(write) : void write()
+    return this.#document ? this.#document.listeners.postpone(write) : write()
   }
 
-  /** @param {() => unknown[] | false} idsOf See `DevelopmentChecks.afterUnsavedWrite`. */
-  checkUnsaved(idsOf) {
-    this.#document?.link?.checks?.afterUnsavedWrite(idsOf)
+  /** @param {Branch} branch It was written while it was outside the document. */
+  checkUnsaved(branch) {
+    this.#document?.link?.checks?.afterUnsavedWrite(branch, this.#tree.root)
   }
 
-  #take = () => {
+  #take = (data = this.#tree.root.data) => {
     const keys = [...this.#keys]
     this.#keys.clear()
-    return pick(this.#tree.root.data, keys)
+    return pick(data, keys)
   }
 
   #endHandler() {
-    this.#count = this.#size = 0
+    this.#count = 0
+    // Vue does not trigger every write, such as `delete toRaw(card).note`.
+    this.#document?.listeners.callPostponed()
     this.#document?.notify()
   }
 }

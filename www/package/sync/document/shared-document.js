@@ -25,6 +25,7 @@ import { EarlyWork } from './early-work.js'
 /** @import { Attachment } from './attachment.js' */
 /** @import { Call, DocumentLink } from './document-link.js' */
 /** @import { Form } from './form-saves.js' */
+/** @import { Write } from './mutation-writer.js' */
 /** @typedef {(document: SharedDocument) => DocumentLink} Connect */
 /** @typedef {(options: SharedOptions<any>) => Promise<Connect | undefined>} LoadEngine */
 
@@ -164,6 +165,7 @@ export class SharedDocument {
 
   /** @param {Defaults} defaults */
   addDefaults(defaults) {
+    this.buildStaged()
     const byPath = new Map(
       [...this.defaults, ...defaults].map((it) => [JSON.stringify(it.path), it]),
     )
@@ -415,34 +417,29 @@ export class SharedDocument {
     if (this.#apply(getChanges(this.state))) this.notify(true)
   }
 
-  /**
-   * Makes an edit that also has the staged writes, or stages it.
-   * @type {(takeChanges: () => Slices, isStaged: boolean) => void}
-   */
-  write(takeChanges, isStaged) {
-    this.#staged = isStaged ? takeChanges : undefined
-    if (isStaged) this.listeners.callForStagedWrite()
-    else this.edit(takeChanges)
+  /** @param {Write} write */
+  canStage(write) {
+    return Boolean(this.#held || this.#early || this.link?.canStage(write))
   }
 
-  /** How many bytes of staged writes the last edit can take. */
-  get stagingLimit() {
-    if (this.#held || this.#early) return Infinity
-    return this.link?.stagingLimit ?? 0
+  /** @param {() => Slices} takeChanges Returns all staged writes of one tree. */
+  stage(takeChanges) {
+    if (this.#staged !== takeChanges) this.buildStaged()
+    this.#staged = takeChanges
+    this.listeners.callForStagedWrite()
   }
 
-  /** Adds the staged writes to the last edit. The app's listeners have been called for them. */
-  buildStaged() {
-    const takeChanges = this.#staged
+  /** Makes an edit of the staged writes. The app's listeners have been called for them. */
+  buildStaged(takeChanges = this.#staged) {
     this.#staged = undefined
     if (takeChanges && this.#apply(takeChanges(), true)) this.#notified[0] = this.#state
   }
 
   /**
    * Returns whether the state has changed.
-   * @type {(changes: Slices, joinsLast?: boolean) => boolean}
+   * @type {(changes: Slices, isStaged?: boolean) => boolean}
    */
-  #apply(changes, joinsLast = false) {
+  #apply(changes, isStaged = false) {
     const before = this.state
     this.link?.checks?.afterHandler()
     if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return false
@@ -452,14 +449,14 @@ export class SharedDocument {
     }
     this.firstView?.noteEdit(before)
     this.state = withDefaults({ ...before, ...changes }, this.defaults)
-    if (!this.#held) this.#send(before, changes, joinsLast)
+    if (!this.#held) this.#send(before, changes, isStaged)
     return true
   }
 
-  /** @type {(before: Slices, changes: Slices, joinsLast?: boolean) => void} */
-  #send(before, changes, joinsLast) {
-    if (this.link) this.link.edit(before, this.state, joinsLast)
-    else (this.#early ??= new EarlyWork()).edit(changes, this.placeholder && before, joinsLast)
+  /** @type {(before: Slices, changes: Slices, isStaged?: boolean) => void} */
+  #send(before, changes, isStaged) {
+    if (this.link) this.link.edit(before, this.state, isStaged)
+    else (this.#early ??= new EarlyWork()).edit(changes, this.placeholder && before)
   }
 
   /** Starts a gesture that neither sends nor receives changes, or joins the one that is running. */

@@ -52,7 +52,7 @@ import { classifyChange } from './slots.js'
  * Up to this many of a handler's dispatches are compared one by one, to tell edits from
  * replacements.
  */
-const MAX_BETWEEN = 20
+export const MAX_BETWEEN = 20
 
 /** @type {(list: Cell, stepwise: Draft, length: number) => ReturnType<Trace>} */
 const traceItems = (list, stepwise, length) => {
