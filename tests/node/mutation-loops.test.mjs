@@ -122,6 +122,22 @@ for (const [framework, useShared] of Object.entries(HOOKS))
       assert.equal(countDone(bob.get().todos), 100)
     })
 
+    it('an early loop on a first view keeps few versions, although a listener reads each', async (t) => {
+      const { bob, create } = await open(t, 200)
+      const late = create()
+      const view = forVue.withFirstView(late, { index: 1, state: bob.get() })
+      view.set('title', 'early')
+      const stop = late.subscribe(late.get)
+      for (const todo of useShared(view, 'todos').value) todo.done = true
+      stop()
+      let changes = 0
+      bob.node.on('commit', () => changes++)
+      await late.settled()
+      await settle(bob)
+      assert.equal(countDone(bob.get().todos), 200)
+      assert.ok(changes < 30, `${changes} changes`)
+    })
+
     it('a loop that is too large for one change is sent in several', async (t) => {
       const { ann, bob, todos } = await open(t, 0, { maxActionBytes: 20_000 })
       for (let id = 0; id < 400; id++) todos.value.push({ id, text: 'é'.repeat(id % 7 ? 9 : 2000) })

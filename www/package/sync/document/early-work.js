@@ -47,10 +47,11 @@ export class EarlyWork {
   /**
    * @param {Slices} changes
    * @param {Slices} [shown] The placeholder state that the user has edited, if the page shows one.
+   * @param {boolean} [isStaged] It continues the last edit, so it need not keep `shown` in memory.
    */
-  edit(changes, shown) {
+  edit(changes, shown, isStaged) {
     const last = this.#groups.at(-1)
-    const group = last && !shown && last.calls.length === 0 ? last : this.#startGroup(shown)
+    const group = last?.calls.length === 0 && (isStaged || !shown) ? last : this.#startGroup(shown)
     group.values = { ...group.values, ...changes }
     this.count++
   }

@@ -456,7 +456,7 @@ export class SharedDocument {
   /** @type {(before: Slices, changes: Slices, isStaged?: boolean) => void} */
   #send(before, changes, isStaged) {
     if (this.link) this.link.edit(before, this.state, isStaged)
-    else (this.#early ??= new EarlyWork()).edit(changes, this.placeholder && before)
+    else (this.#early ??= new EarlyWork()).edit(changes, this.placeholder && before, isStaged)
   }
 
   /** Starts a gesture that neither sends nor receives changes, or joins the one that is running. */
