@@ -76,7 +76,9 @@ export const openHistory = async (given) => {
   const source = hasRelay
     ? new RoomHistory(/** @type {WebsocketChannel} */ (host.channelOptions))
     : new TabHistory(/** @type {TabHost} */ (host), () => recorders.get(node)?.flush())
-  const history = new History(host, source, isShared(given) ? given.status().user : null)
+  // A server's document has no status.
+  const user = isShared(given) ? given.status?.().user : null
+  const history = new History(host, source, user ?? null)
   await history.goTo(Infinity)
   return Object.defineProperty(history, DOCUMENT, { value: given })
 }
