@@ -295,11 +295,29 @@ const edits = (find) => {
   )
 }
 
+/** @param {Find} find */
+const mutations = (find) =>
+  table(
+    ['Toggle 10,000 todos', 'Handler', 'Until the paint'],
+    ['Vue', 'Svelte'].flatMap((app) =>
+      Object.entries({ 'Native state': 'its own state', Conflux: '`useShared`' }).map(
+        ([who, label]) => [
+          `${app} with ${label}`,
+          ...['handler', 'paint'].map(
+            (until) =>
+              `${rounded(find('mutations', `${app}, toggle all of 10,000: ${until}`, who))} ms`,
+          ),
+        ],
+      ),
+    ),
+  )
+
 /** The page's tables, by the names of their markers. */
 export const TABLES = {
   size,
   workloads,
   edits,
+  mutations,
   memory,
   serverCpu,
   rooms,
