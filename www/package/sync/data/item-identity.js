@@ -61,6 +61,7 @@ const matchItems = (before, after, list) => {
   let [old, now] = [before, after].map((items) =>
     [...items.keys()].filter((i) => !Object.is(before[i], after[i])),
   )
+  if (old.length === 0) return sources
   /** @type {((item: unknown) => unknown)[]} */
   const keys = [(item) => (isContainer(item) ? item : undefined), (item) => itemId(item, list)]
   for (const keyOf of keys) {
