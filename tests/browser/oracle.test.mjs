@@ -37,9 +37,9 @@ for (const [name, file, alias] of [
       }
       assert.ok(new Set(trace.map(([, { html }]) => html)).size > STEPS / 10, 'the app responds')
     }
-    // The tests click faster than a drag moves.
+    // The tests click faster than a drag moves, and may edit an item that `map` has replaced.
     assert.deepEqual(
-      page.warnings.filter((it) => !/quick succession/.test(it)),
+      page.warnings.filter((it) => !/quick succession|replaced by a copy/.test(it)),
       [],
     )
   })
