@@ -412,3 +412,14 @@ it("Vue: long random handlers have the same results as with Vue's own state", as
     }
   }
 })
+
+it("an Angular signal reads each write of a loop, also after a mock's signal", async (t) => {
+  const { sharedSignal } = await entry('angular')
+  const { ann } = await openDocuments(t, { initial: { todos: todosOf(50) } })
+  sharedSignal({ ...ann, subscribe: () => () => {} }, 'todos')()
+  const todos = sharedSignal(ann, 'todos')
+  for (const todo of forVue.useShared(ann, 'todos').value) {
+    assert.equal(countDone(todos()), todo.id)
+    todo.done = true
+  }
+})

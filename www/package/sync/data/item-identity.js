@@ -14,7 +14,7 @@ import { pairByUniqueValue } from './unique-values.js'
  * @type {(source: any, path?: string[]) => Scope}
  */
 export const scopeOf = (source, path = []) =>
-  scopeAt(path, [], patternsOf(Object(internalsOf(source[DOCUMENT] ?? source)?.options.merge)))
+  scopeAt(path, [], patternsOf(Object(internalsOf(source[DOCUMENT] ?? source)?.options?.merge)))
 
 /** @type {(item: any, scope: Scope) => unknown} */
 export const itemId = (item, scope) => item?.[idName(scope)] ?? item?.id ?? undefined

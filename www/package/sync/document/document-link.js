@@ -61,7 +61,7 @@ const nodeOptionsOf = (given) => {
 
 /** After this many ms, the app has probably forgotten to end a held gesture. */
 const LONG_HOLD = 30_000
-/** Replaces a higher limit for a change's bytes, so that the estimate of a cycle ends soon. */
+/** Caps the limit for staged writes, in bytes. Without it, sizing a cyclic value might never end. */
 const MAX_STAGED = 2 ** 24
 
 /**
