@@ -225,6 +225,15 @@ impl Connection {
         self.rng.random_range(most / 8..=most)
     }
 
+    /// Another socket to the same server has opened. A browser makes one handshake at a time, so the wait
+    /// for this one's turn is no sign of an outage.
+    pub fn advanced(&mut self, now: Time) {
+        if let State::Connecting { until } = &mut self.state {
+            *until = now + MAX_CONNECTING;
+            self.explain_at = self.explain_at.map(|at| at.max(now + LONG_OUTAGE));
+        }
+    }
+
     /// The connection is open, which does not mean that the relay has let this node in.
     pub fn opened(&mut self, now: Time) {
         if matches!(self.state, State::Connecting { .. }) {

@@ -48,6 +48,7 @@ const STANDALONE = [
   'files.js',
   'effects.js',
   'methods.js',
+  'sharedfirstview.js',
   'sharedmigration.js',
   'view.js',
   'yjs.js',
@@ -123,6 +124,7 @@ export const bundle = async (folder) => {
       external: [
         './inline.js',
         './sharedengine.js',
+        './sharedfirstview.js',
         './sharedmigration.js',
         './bindings.js',
         'react',

@@ -14,6 +14,8 @@ const NODE_HOOKS =
 const ENHANCER = 'confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync'
 /** The budget for a document's page before its first paint. */
 const FIRST_PAINT = 14_000
+/** These miss that budget, because their mutable state and the head start must load at once. */
+const MUTABLE = ['vue', 'svelte']
 
 /** @param {string} entry */
 const documentPage = (entry) => `export { createShared } from './shared.js'
@@ -28,16 +30,14 @@ const LIMITS = [
   { name: 'the main entry with its .wasm', limit: 235_000 },
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: a document before its first paint`,
-    limit: FIRST_PAINT,
+    limit: MUTABLE.includes(entry) ? 15_750 : FIRST_PAINT,
     code: documentPage(entry),
   })),
   ...FRAMEWORKS.map((entry) => {
     const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
     return {
       name: `${entry}: the same with avatars and cursors`,
-      // Vue and Svelte miss the budget here, because of their mutable state. Loading the widgets
-      // on demand would meet it, but would leave them empty after mounting.
-      limit: ['vue', 'svelte'].includes(entry) ? 18_000 : FIRST_PAINT,
+      limit: MUTABLE.includes(entry) ? 19_500 : FIRST_PAINT,
       code: `${documentPage(entry)}\nexport { ${people} } from './${entry}.js'`,
     }
   }),
@@ -97,7 +97,7 @@ export const bundle = (folder, code) =>
   minified({
     stdin: { contents: code, resolveDir: folder },
     packages: 'external',
-    external: ['./sharedengine.js'],
+    external: ['./sharedengine.js', './sharedfirstview.js'],
   })
 
 /** @param {Uint8Array} bytes */

@@ -39,6 +39,7 @@ impl CoreConnection {
             "said" => it.said(now),
             "performed" => it.performed(),
             "reconnect" => actions = it.reconnect(now),
+            "advanced" => it.advanced(now),
             "opened" => it.opened(now),
             "start" => actions = it.start(now),
             "got_token" => actions = it.got_token(now, detail.is_truthy()),

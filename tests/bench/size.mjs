@@ -39,7 +39,7 @@ const kilobytes = (files) => files.reduce((sum, bytes) => sum + gzipped(bytes), 
 
 /** What a document loads before its first paint, without and with a text field, and its engine. */
 const ofDocument = async () => {
-  const external = ['react', './sharedengine.js']
+  const external = ['react', './sharedengine.js', './sharedfirstview.js']
   const options = { bundle: true, minify: true, format: 'esm', write: false }
   const first = "export { createShared } from './shared.js'; export { useShared } from './react.js'"
   const bundles = await Promise.all([

@@ -39,6 +39,18 @@ fn a_thousand_pages_that_lose_a_relay_come_back_over_a_while() {
 }
 
 #[test]
+fn a_socket_that_waits_for_its_turn_times_out_only_when_no_other_opens() {
+    let (mut connection, mut now) = (Connection::new(false, 1), 0);
+    connection.start(now);
+    for _ in 0..5 {
+        assert_eq!(pass(&mut connection, &mut now, 9_000), []);
+        connection.advanced(now);
+    }
+    let done = pass(&mut connection, &mut now, 10_000);
+    assert_eq!(done, [(now, Action::Explain), (now, Action::Drop)]);
+}
+
+#[test]
 fn an_outage_is_explained_once_and_the_next_one_again() {
     let (mut connection, mut now) = (Connection::new(false, 1), 0);
     connection.start(now);

@@ -227,6 +227,18 @@ const MIGRATION_FILE = {
   ],
 }
 
+const FIRST_VIEW_FILE = {
+  reason: 'a list has grown',
+  why: 'A document with the option `firstView` loads a file of its own.',
+  patch: [
+    [
+      'node/package',
+      "'slim.d.ts',",
+      "'sharedfirstview.js', 'sharedfirstview.js.map', 'slim.d.ts',",
+    ],
+  ],
+}
+
 const NEW_FUNCTIONS = {
   reason: 'a list has grown',
   why: 'There are the functions `fromAtoms` and `saveChanges`.',
@@ -263,6 +275,7 @@ const BEFORE_430E2C1 = [
   ANGULAR_ENTRY,
   NEW_FUNCTIONS,
   MIGRATION_FILE,
+  FIRST_VIEW_FILE,
   {
     reason: 'size',
     why: 'Only the limits in xtask/size.mjs apply to the current build.',
@@ -361,6 +374,7 @@ export const EXCEPTIONS = {
     ANGULAR_ENTRY,
     NEW_FUNCTIONS,
     MIGRATION_FILE,
+    FIRST_VIEW_FILE,
     {
       reason: 'size',
       why: 'Only the limits in xtask/size.mjs apply to the current build.',

@@ -5,7 +5,7 @@ import { CONNECTING } from '../common/connecting.js'
 import { globalMap } from '../common/global-map.js'
 import { badArgument } from '../common/options.js'
 import { INTERNALS, internalsOf, isHistory, isShared, isUnwrapped } from '../common/source.js'
-import { ShownView } from './shown-view.js'
+import { ShownView } from '../sync/document/shown-view.js'
 
 /** @import { FirstView } from '../types/index.js' */
 /** @import { Shared } from '../types/shared.js' */

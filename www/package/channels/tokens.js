@@ -37,9 +37,10 @@ export class Tokens {
 
   /**
    * Asks for a token. Rejects if what comes is none, and with `isOutage` if nothing comes.
+   * @param {Promise<string>} [requested] The answer to a request that was sent already.
    * @returns {Promise<string | undefined>}
    */
-  async next() {
+  async next(requested) {
     const late = new Promise((_, reject) => {
       const error = new Error('the request for a token timed out after a minute')
       this.#late = setTimeout(
@@ -48,7 +49,10 @@ export class Tokens {
       )
     })
     try {
-      const answer = await Promise.race([/** @type {() => unknown} */ (this.#own)(), late])
+      const answer = await Promise.race([
+        requested ?? /** @type {() => unknown} */ (this.#own)(),
+        late,
+      ])
       // A relay that checks no tokens needs none.
       const token = answer === '' || answer === null ? undefined : answer
       // A page of the login server, say, or a line break at the end.

@@ -1,18 +1,30 @@
 // Connects nodes through a relay. The core decides when to connect and when a line counts as lost;
 // this file has the socket, the timer and the words for the user. What the relay says in text is
 // described in relay/src/socket.rs.
-import { GATE, REFUSALS, bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
+import {
+  GATE,
+  HEAD_START,
+  REFUSALS,
+  bytes,
+  drawSecret,
+  joined,
+  place,
+  unreachable,
+} from '../common/channel.js'
+import { withQuery } from '../common/address.js'
 import { CONNECTING } from '../common/connecting.js'
 import { fail } from '../common/errors.js'
 import { loginStamp, subjectOf } from '../common/login.js'
 import { httpUrl, parseJson } from '../common/relay-http.js'
 import { RelayClock } from './clock.js'
+import { takeSocket, takeToken } from './first-attempt.js'
 import { Framing } from './framing.js'
+import { PageSocket } from './page-socket.js'
 import { Tokens, isNetworkFailure } from './tokens.js'
 
 /** @import { Status } from '../types/index.js' */
 /**
- * @import { Channel, Denial, Gate, Greeting, Platform, Receive, Relation, Report }
+ * @import { Channel, Denial, Gate, Greeting, HeadStart, Platform, Receive, Relation, Report }
  *   from '../common/channel.js'
  */
 
@@ -115,6 +127,7 @@ const askWhy = async (address) => {
  *   token?: string | (() => string | Promise<string>),
  *   WebSocket?: any,
  *   [GATE]?: Gate,
+ *   [HEAD_START]?: HeadStart,
  * }} options
  * @param {Platform} platform
  * @param {Report} report
@@ -123,7 +136,7 @@ const askWhy = async (address) => {
  * @returns {Channel}
  */
 export const websocket = (options, platform, report, isRoom, relation) => {
-  const { url, token, WebSocket: own, [GATE]: gate } = options
+  const { url, token, WebSocket: own, [GATE]: gate, [HEAD_START]: head } = options
   const WebSocket = own ?? globalThis.WebSocket
   // By this number the relay tells a new connection of this client from another client with the
   // same id.
@@ -144,6 +157,8 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   let [requestedAt, revokedAt] = [0, -Infinity]
   /** The relay has greeted the current socket. It repeats that in answer to each heartbeat. */
   let isAdmitted = false
+  /** Whether the current token and socket come from a head start. */
+  let [isEarlyToken, isEarlySocket] = [false, false]
   /** The relay has refused a token, and accepted none since. */
   let wasRefused = false
   /** Tells the relay that this client was connected before. */
@@ -181,7 +196,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   /**
    * Tells the core what has happened, does what it wants, and sets the timer.
    * @param {'start' | 'got_token' | 'opened' | 'heard' | 'said' | 'woke' | 'ended' | 'tick'
-   *   | 'performed' | 'reconnect'} event
+   *   | 'performed' | 'reconnect' | 'advanced'} event
    * @param {boolean | string} [detail]
    */
   const tell = (event, detail) => {
@@ -219,10 +234,13 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   /** @type {Record<string, (event?: string) => void>} */
   const act = {
     getToken() {
+      const early = takeToken(head)
+      isEarlyToken = Boolean(early)
+      if (early === 'refused') return tell('got_token', false)
       const requestedIn = loginStamp()
       requestedAt = performance.now()
       tokens
-        .next()
+        .next(early && Object(token).from(early))
         .then((next) => {
           if (!isClosed) relation.token(next)
           return next
@@ -344,7 +362,12 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   }
 
   const open = () => {
-    const mine = new WebSocket(address + back)
+    const early = takeSocket(head)
+    isEarlySocket = Boolean(early)
+    const mine =
+      own || !globalThis.document
+        ? new WebSocket(address + back)
+        : new PageSocket(address + back, () => tell('advanced'), early)
     socket = mine
     isAdmitted = false
     framing = new Framing(mine, line)
@@ -450,6 +473,11 @@ export const websocket = (options, platform, report, isRoom, relation) => {
    */
   const closed = (code, why) => {
     if (isClosed) return
+    // The head start may be at fault: its token was revoked since, or its socket silent for too long.
+    if (!isAdmitted && (code === INVALID ? isEarlyToken : code === UNREADABLE && isEarlySocket)) {
+      lose(CONNECTING)
+      return tell('ended', code === INVALID ? 'refused' : 'lost')
+    }
     const how =
       code === 1006
         ? 'the connection failed or was lost'
@@ -541,7 +569,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       check()
       ;[node, receive, changed] = [id, onFrame, onChange]
       const who = isRoom ? '' : `&id=${encodeURIComponent(id)}&client=${client}&notices=1`
-      address = `${url}${url.includes('?') ? '&' : '?'}room=${encodeURIComponent(room)}${who}`
+      address = withQuery(url, `room=${encodeURIComponent(room)}${who}`)
       line = relation.connection(isRoom && tokens.canChange)
       if (gate) gate.onChange = followGate
       tell('start')
@@ -567,6 +595,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       stopWatching()
       tokens.end()
       socket?.close()
+      takeSocket(head)?.close()
     },
     send,
     broadcast: (frame) => send('', frame),

@@ -5,6 +5,12 @@ import { describe, invalid } from './options.js'
 import { TOKEN_HEADER } from './relay-http.js'
 
 /** @import { ServerChannel } from '../types/index.js' */
+/**
+ * @typedef {object} TokenResponse
+ * @property {Response} response
+ * @property {string} text The token, or why there is none.
+ * @property {string} [view] The JSON of a first view: see server/first-view-body.js.
+ */
 
 /** The query parameter that names a made-up user in development. */
 const DEV_USER = 'conflux-user'
@@ -51,15 +57,18 @@ const devUser = () => {
   }
 }
 
+/** @type {(url: string, query: string) => string} */
+export const withQuery = (url, query) => `${url}${url.includes('?') ? '&' : '?'}${query}`
+
 /**
  * Rejects with `isOutage` if the server cannot be reached.
  * @param {string} route
  * @param {ServerChannel} channel
+ * @returns {Promise<TokenResponse>}
  */
-const fetchToken = async (route, { room, headers }) => {
+export const requestToken = async (route, { room, headers }) => {
   const user = isDevelopment() && devUser()
-  const query = new URLSearchParams({ room, ...(user && { user }) })
-  const url = `${route}${route.includes('?') ? '&' : '?'}${query}`
+  const url = withQuery(route, `${new URLSearchParams({ room, ...(user && { user }) })}`)
   const sent = await (typeof headers === 'function' ? headers() : headers)
   const request = new Request(url, { method: 'POST', credentials: 'include', headers: sent })
   /** @type {(cause: unknown) => never} */
@@ -67,9 +76,13 @@ const fetchToken = async (route, { room, headers }) => {
     throw Object.assign(new Error(`${route} cannot be reached`, { cause }), { isOutage: true })
   }
   const response = await fetch(request).catch(outage)
-  const { ok, status } = response
-  const text = await response.text().catch(outage)
-  if (ok) return { text, hasOwnHeader: response.headers.has(TOKEN_HEADER) }
+  const [text, view] = (await response.text().catch(outage)).split(/\n(?={"index")/)
+  return { response, text, view }
+}
+
+/** @type {(route: string, answer: TokenResponse) => { text: string, hasOwnHeader: boolean }} */
+const readToken = (route, { response: { ok, status, headers }, text }) => {
+  if (ok) return { text, hasOwnHeader: headers.has(TOKEN_HEADER) }
   const why = /^conflux: (.*)/.exec(text)?.[1] ?? HINTS[status] ?? "see the server's log"
   const error = new Error(`${route} responded with ${status}: ${why}`)
   throw Object.assign(error, { status, isOutage: OUTAGES.includes(status) })
@@ -77,17 +90,37 @@ const fetchToken = async (route, { room, headers }) => {
 
 /**
  * A channel's token function. It notes what the server has announced, for relay-http.js. With
- * `forRoom`, files are copied from other rooms.
+ * `forRoom`, files are copied from other rooms. `from` finishes a request that was sent earlier.
  * @type {(route: string, channel: ServerChannel) => () => Promise<string>}
  */
 const tokenFrom = (route, channel) => {
-  const token = async () => {
-    const { text, hasOwnHeader } = await fetchToken(route, channel)
+  /** @param {Promise<TokenResponse>} request */
+  const from = async (request) => {
+    const { text, hasOwnHeader } = readToken(route, await request)
     Object.assign(token, { hasOwnHeader })
     return text
   }
+  const token = () => from(requestToken(route, channel))
   const forRoom = (/** @type {string} */ room) => tokenFrom(route, { ...channel, room })
-  return Object.assign(token, { forRoom })
+  return Object.assign(token, { forRoom, from })
+}
+
+/**
+ * The URLs of a `websocket` channel, or nothing for any other. Only the short form `{ room }` has
+ * a route for tokens.
+ * @type {(channel: any) => { url: string, route?: string } | undefined}
+ */
+export const urlsOf = (channel) => {
+  if (channel?.name === 'websocket')
+    return { url: isRelative(channel.url) ? socketUrl(channel.url) : channel.url }
+  if (!channel?.room || channel.name !== undefined) return undefined
+  const { url = '/conflux' } = channel
+  // With a relay's URL, the name has been forgotten, which the core reports.
+  if (!isRelative(url) && !/^https?:/.test(url)) return undefined
+  const base = absolute(url).replace(/\/$/, '')
+  const { tokenUrl = `${base}/token`, token } = channel
+  const route = token === undefined ? absolute(tokenUrl, 'tokenUrl') : undefined
+  return { url: `${base.replace(/^http/, 'ws')}/ws`, route }
 }
 
 /**
@@ -98,15 +131,10 @@ const tokenFrom = (route, channel) => {
  */
 export const expandChannel = (options) => {
   const channel = options?.channel
-  if (channel?.name === 'websocket' && isRelative(channel.url))
-    return { ...options, channel: { ...channel, url: socketUrl(channel.url) } }
-  if (!channel?.room || channel.name !== undefined) return options
-  const { url = '/conflux' } = channel
-  // With a relay's URL, the name has been forgotten, which the core reports.
-  if (!isRelative(url) && !/^https?:/.test(url)) return options
-  const base = absolute(url).replace(/\/$/, '')
-  const { tokenUrl = `${base}/token`, ...rest } = channel
-  const { token = tokenFrom(absolute(tokenUrl, 'tokenUrl'), channel) } = channel
-  const socket = `${base.replace(/^http/, 'ws')}/ws`
-  return { ...options, channel: { ...rest, name: 'websocket', url: socket, token } }
+  const { url, route } = urlsOf(channel) ?? {}
+  if (!url || (channel.name && url === channel.url)) return options
+  if (channel.name) return { ...options, channel: { ...channel, url } }
+  const { tokenUrl: _, ...rest } = channel
+  const token = route ? tokenFrom(route, channel) : channel.token
+  return { ...options, channel: { ...rest, name: 'websocket', url, token } }
 }

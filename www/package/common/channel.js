@@ -77,6 +77,20 @@ import { fail } from './errors.js'
 export const GATE = Symbol.for('conflux.gate')
 
 /**
+ * What a document has started before its engine: see entries/head-start.js.
+ * @typedef {object} HeadStart
+ * @property {string} login The `loginStamp` when it began.
+ * @property {number} startedAt
+ * @property {WebSocket} [socket]
+ * @property {Promise<import('./address.js').TokenResponse>} [token] Removed if it rejects.
+ * @property {boolean} [isRefused] The server has answered, but not with a token.
+ */
+/** The key of a head start in the options of a `websocket` channel. */
+export const HEAD_START = /* @__PURE__ */ Symbol.for('conflux.headStart')
+/** How many sockets a page opens at a time. Chromium delays them by seconds if there are many. */
+export const MAX_HANDSHAKES = 4
+
+/**
  * What a channel needs of its node.
  *
  * @typedef {object} Relation

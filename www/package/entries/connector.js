@@ -27,5 +27,5 @@ const changeMigrator = (model, migrate, reduce) => async (saved, changes) =>
   (await loadMigration()).changeMigrator(model, migrate, reduce)(saved, changes)
 
 /** @type {(conflux: Conflux) => Connect} */
-export const connector = (conflux) => (document) =>
-  new DocumentLink(document, { conflux, createUndo, changeMigrator })
+export const connector = (conflux) => (document, headStart) =>
+  new DocumentLink(document, { conflux, createUndo, changeMigrator, headStart })

@@ -3,6 +3,7 @@
 import init, { CoreNode } from './conflux.js'
 import { createConflux } from '../api/shell.js'
 import { browser } from '../browser/platform.js'
+import { takeCore } from '../common/core-response.js'
 import { cannotLoad } from '../common/errors.js'
 
 /** The pause before each retry, in ms. Short, because the app's own code waits too. */
@@ -21,7 +22,9 @@ const loadWithRetries = async (source) => {
     isLoading = true
     try {
       // A retry bypasses the cache, which may hold another release's module.
-      await init({ module_or_path: fetch(source, failure && { cache: 'reload' }) })
+      await init({
+        module_or_path: failure ? fetch(source, { cache: 'reload' }) : takeCore(source),
+      })
       failure = undefined
     } catch (/** @type {any} */ error) {
       const hint = `; check that ${source} exists and is from the same release as the scripts`

@@ -1,13 +1,31 @@
-// Imports a document's engine on demand.
+// Imports a document's engine on demand, and starts whatever need not wait for it.
 import { fail } from '../common/errors.js'
+import { startEarly } from './head-start.js'
 
 /** @import { Conflux } from '../api/context.js' */
+/** @import { HeadStart } from '../common/channel.js' */
+/** @import { Connect, SharedDocument } from '../sync/document/shared-document.js' */
 
-/** @param {{ conflux?: Conflux }} options */
-export const loadEngine = async ({ conflux }) => {
+/**
+ * @param {SharedDocument} document
+ * @param {Conflux} [conflux]
+ * @param {() => void} [requestCore] Called without `conflux`.
+ * @returns {Promise<Connect>}
+ */
+export const loadEngine = async (document, conflux, requestCore) => {
+  const engine = import('./sharedengine.js').then(({ start }) => start(conflux))
+  /** @type {HeadStart | undefined} */
+  let head
   try {
-    const { start } = await import('./sharedengine.js')
-    return await start(conflux)
+    // A prerendered page connects only when the user opens it.
+    if (!Object(globalThis.document).prerendering) head = startEarly(document, engine)
+    if (!conflux) requestCore?.()
+  } catch {
+    // The engine runs into the same problem, and reports it.
+  }
+  try {
+    const connect = await engine
+    return (opened) => connect(opened, head)
   } catch (cause) {
     const message = `Conflux's scripts cannot be loaded (${cause}), so nothing is shared or saved: reload the page`
     throw Object.assign(fail('CANNOT_LOAD', message), { cause })

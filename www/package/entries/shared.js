@@ -1,5 +1,6 @@
 // The entry `conflux-wasm/shared` for browsers. It imports the engine on demand, so that a page
 // renders without waiting for the WebAssembly module.
+import { requestCore } from '../common/core-response.js'
 import { createHandle } from '../sync/document/create-shared.js'
 import { loadEngine } from './load-engine.js'
 
@@ -10,4 +11,9 @@ export { cursors } from '../addons/people/cursors.js'
 export { saveChanges } from '../sync/document/save-changes.js'
 
 /** @type {typeof api.createShared} */
-export const createShared = (options) => createHandle(options, loadEngine)
+export const createShared = (options) =>
+  createHandle(options, (document) =>
+    loadEngine(document, document.options.conflux, () =>
+      requestCore(new URL('conflux_bg.wasm', import.meta.url)),
+    ),
+  )

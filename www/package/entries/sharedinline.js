@@ -15,4 +15,4 @@ export { saveChanges } from '../sync/document/save-changes.js'
 
 /** @type {typeof api.createShared} */
 export const createShared = (options) =>
-  createHandle(options, ({ conflux }) => loadEngine({ conflux: conflux ?? inline }))
+  createHandle(options, (document) => loadEngine(document, document.options.conflux ?? inline))

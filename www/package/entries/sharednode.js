@@ -21,7 +21,10 @@ const NO_ENGINE =
  * @type {typeof api.createShared}
  */
 export const createShared = (options) => {
-  const handle = createHandle(options, async ({ conflux }) => conflux && connector(conflux))
+  const handle = createHandle(
+    options,
+    async ({ options: { conflux } }) => conflux && connector(conflux),
+  )
   if (options.conflux || !globalThis.document) return handle
   const document = /** @type {SharedDocument} */ (internalsOf(handle)?.document)
   for (const name of /** @type {const} */ (['perform', 'load', 'loaded', 'ready', 'settled'])) {

@@ -126,6 +126,7 @@ export class AppServer {
       serves,
       sign: client.token,
       locate: (route) => this.#locate(route),
+      fetch: views.fetch,
       view,
       report,
     })

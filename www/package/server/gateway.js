@@ -4,6 +4,7 @@
 import { fail } from '../common/errors.js'
 import { TOKEN_HEADER } from '../common/relay-http.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
+import { firstViewBody } from './first-view-body.js'
 import {
   TEXT,
   authorizationOf,
@@ -24,12 +25,13 @@ import { NOT_SERVED, answerToken } from './token-route.js'
  * @property {string[]} allowOrigins
  * @property {boolean} [allowBackend]
  * @property {(route: string) => URL} locate The HTTP URL of one of the relay's routes.
+ * @property {Parameters<typeof firstViewBody>[0]} fetch
  * @property {(request: import('./view-route.js').ViewRequest) => Promise<Response>} view
  */
 /** @typedef {{ route: string, query: URLSearchParams }} Found */
 /**
  * A framework's own request, and its way to respond.
- * @typedef {{ request: unknown, send(status: number, text: string): void }} Framework
+ * @typedef {{ request: unknown, send(status: number, body: string | Buffer): void }} Framework
  */
 
 export const DEFAULT_PATH = '/conflux'
@@ -81,6 +83,9 @@ export const isSameOrigin = ({ headers }) => {
   if (site) return site === 'same-origin'
   return origin === undefined || (URL.canParse(origin) && new URL(origin).host === host)
 }
+
+/** @param {IncomingMessage} request */
+const acceptsGzip = ({ headers }) => /\bgzip\b/.test(`${headers['accept-encoding']}`)
 
 export class Gateway {
   #settings
@@ -224,14 +229,19 @@ export class Gateway {
     response.setHeader(TOKEN_HEADER, 'accepted')
     const forApp = framework?.request ?? request
     const [status, text] = await answerToken(this.#settings, { request, response, forApp, query })
-    const body = status === 200 ? text : `conflux: ${text}\n`
+    const room = query.get('room') ?? ''
+    const page = { token: text, room, version: Number(query.get('firstView')) }
+    const wantsView = status === 200 && query.has('firstView') && acceptsGzip(request)
+    const withView = wantsView && (await firstViewBody(this.#settings.fetch, page))
+    const body = withView || (status === 200 ? text : `conflux: ${text}\n`)
     try {
+      if (withView) response.setHeader('content-encoding', 'gzip')
       if (framework) framework.send(status, body)
       else response.writeHead(status, { 'content-type': TEXT }).end(body)
     } catch (/** @type {any} */ cause) {
       // A middleware has responded already, or its hook for the headers has thrown.
       const error = fail('HOOK_FAILED', `the token cannot be sent: ${cause?.message}`)
-      this.#settings.report(Object.assign(error, { cause }), query.get('room') ?? '')
+      this.#settings.report(Object.assign(error, { cause }), room)
       if (!response.writableEnded) response.destroy()
     }
   }

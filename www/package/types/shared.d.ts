@@ -157,6 +157,11 @@ export interface SharedOptions<State, M extends Methods = Methods>
   name?: string
   /** Shares the document between devices, in this room of your server. */
   room?: string
+  /**
+   * On a browser's first visit to the `room`, shows its stored state before the engine has loaded.
+   * The state comes with the token from `createServer`, and `hasState` is then `true`.
+   */
+  firstView?: boolean
   /** More about the connection, such as the `url` of a server on another origin. */
   channel?: Partial<NodeOptions<any>['channel']>
   /**

@@ -135,7 +135,7 @@ export const createHandle = (options, loadEngine) => {
     ...{ [INTERNALS]: internals, __v_skip: true },
     ...access,
     getProvisionalState: () => document.state,
-    getState: () => document.link?.committed() ?? document.initial,
+    getState: () => document.firstView?.stored ?? document.link?.committed() ?? document.initial,
     /** @type {(method: string, ...rest: any[]) => any} */
     perform(method, ...rest) {
       const callback = typeof rest.at(-1) === 'function' && rest.pop()

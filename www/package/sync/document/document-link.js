@@ -2,6 +2,7 @@
 import { afterEachInput } from '../../addons/text/field-input.js'
 import { isDevelopment } from '../../common/development.js'
 import { withApplied } from '../../common/errors.js'
+import { HEAD_START } from '../../common/channel.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
 import { loginStamp } from '../../common/login.js'
 import { afterOthers } from '../../common/schedule.js'
@@ -23,6 +24,7 @@ import { ViewHandover } from './view-handover.js'
 import { sizeOfWrite } from './write-size.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
+/** @import { HeadStart } from '../../common/channel.js' */
 /** @import { SharedOptions, SharedStatus } from '../../types/shared.js' */
 /** @import * as undoEntry from '../../addons/undo/undo.js' */
 /** @import { ChangeMigrator } from '../connection/old-changes.js' */
@@ -48,14 +50,15 @@ import { sizeOfWrite } from './write-size.js'
 const DIFFERENT_DEFAULTS =
   'This also happens if `initial` differs between pages, for example by generated ids or dates'
 
-/** @type {(options: SharedOptions<any>) => any} */
-const nodeOptionsOf = (given) => {
+/** @type {(options: SharedOptions<any>, headStart?: HeadStart) => any} */
+const nodeOptionsOf = (given, headStart) => {
   const { name, room, channel } = given
   const options = { ...given }
   for (const option of Object.keys(options))
     if (OWN_OPTIONS.includes(option) || !OPTIONS.includes(option))
       Reflect.deleteProperty(options, option)
-  if (room !== undefined) return { ...options, channel: { ...channel, room } }
+  if (room !== undefined)
+    return { ...options, channel: { ...channel, room, [HEAD_START]: headStart } }
   return { ...options, cluster: name, channel: channel ?? { name: 'broadcast' } }
 }
 
@@ -128,9 +131,10 @@ export class DocumentLink {
    *   conflux: Conflux,
    *   createUndo: typeof undoEntry.createUndo,
    *   changeMigrator: ChangeMigrator,
+   *   headStart?: HeadStart,
    * }} engine
    */
-  constructor(document, { conflux, createUndo, changeMigrator }) {
+  constructor(document, { conflux, createUndo, changeMigrator, headStart }) {
     const [model, rules] = documentModel(
       () => document.options,
       () => document.defaults,
@@ -172,7 +176,7 @@ export class DocumentLink {
         invert: invertSync,
         onFailure: (error, [, args]) => this.#failed.set(Object(error), args?.[0]),
       })
-    const { view, ...options } = nodeOptionsOf(document.options)
+    const { view, ...options } = nodeOptionsOf(document.options, headStart)
     /** @type {StoreOptions['view']} */
     const viewOfRoom = view && ((_, ...rest) => view(this.committed(), ...rest))
     this.#connection.open(conflux, { ...options, ...rules, view: viewOfRoom, undo }, changeMigrator)
@@ -429,6 +433,12 @@ export class DocumentLink {
     else show()
   }
 
+  /** Shows the node's state instead of a placeholder, however old it is. */
+  showOwnState() {
+    if (!this.#connection.closed) this.#endPlaceholder()
+    this.#show(false)
+  }
+
   #endPlaceholder() {
     if (this.#document.firstView) this.handover.isDone = true
     this.#document.placeholder = undefined
@@ -463,8 +473,7 @@ export class DocumentLink {
     if (error.code !== 'REJECTED') error.message = withAppPaths(error.message)
     if (error.code === 'SYNC_CONFLICT' && dropped?.some(({ path }) => this.#isInDefault(path)))
       error.message += `. ${DIFFERENT_DEFAULTS}`
-    if (!this.#connection.closed) this.#endPlaceholder()
-    this.#show(false)
+    this.showOwnState()
     this.#document.reject(error, {
       ...change,
       dropped: dropped?.map(withAppPath),

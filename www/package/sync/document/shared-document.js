@@ -19,15 +19,16 @@ import { EarlyWork } from './early-work.js'
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Presence } from '../../types/index.js' */
 /** @import { HeldGesture, RejectedChange, SharedOptions, SharedStatus } from '../../types/shared.js' */
-/** @import { ShownView } from '../../bindings/shown-view.js' */
+/** @import { ShownView } from './shown-view.js' */
+/** @import { HeadStart } from '../../common/channel.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Attachment } from './attachment.js' */
 /** @import { Call, DocumentLink } from './document-link.js' */
 /** @import { Form } from './form-saves.js' */
 /** @import { Write } from './mutation-writer.js' */
-/** @typedef {(document: SharedDocument) => DocumentLink} Connect */
-/** @typedef {(options: SharedOptions<any>) => Promise<Connect | undefined>} LoadEngine */
+/** @typedef {(document: SharedDocument, headStart?: HeadStart) => DocumentLink} Connect */
+/** @typedef {(document: SharedDocument) => Promise<Connect | undefined>} LoadEngine */
 
 /**
  * @typedef {object} Handle One call of `createShared`.
@@ -110,7 +111,7 @@ export class SharedDocument {
   initial = {}
   /**
    * Set while `state` is a placeholder, which the page shows until the node has a better state. The
-   * placeholder is either a server-rendered first view with the user's edits, or the last state
+   * placeholder is either a first view with the user's edits, or the last state
    * from before a component released the document.
    * @type {ShownView | 'last state' | undefined}
    */
@@ -158,7 +159,7 @@ export class SharedDocument {
     if (this.#phase === 'closed') this.#phase = 'idle'
     if (this.#users.size === 0) this.#handle = handle
     // A new handle may belong to another user.
-    if (!this.link && !this.#early && !this.#held) this.placeholder = undefined
+    if (!this.#isInUse) this.placeholder = undefined
     this.options = options
     this.addDefaults(defaultsOf(options.initial ?? {}))
   }
@@ -229,7 +230,7 @@ export class SharedDocument {
   async #load() {
     this.#phase = 'loading'
     this.#error = null
-    const connect = await this.#loadEngine(this.options).catch((error) => this.#fail(error))
+    const connect = await this.#loadEngine(this).catch((error) => this.#fail(error))
     this.#phase = 'idle'
     if (!connect) return
     this.#connect = connect
@@ -281,8 +282,25 @@ export class SharedDocument {
 
   /** Drops the state that a released document has kept. */
   forget() {
-    if (this.link || this.#early || this.#held || !this.placeholder) return
+    if (this.#isInUse || !this.placeholder) return
     this.#unlink()
+    this.notify()
+  }
+
+  get #isInUse() {
+    return this.link || this.#early || this.#held || this.firstView?.stored
+  }
+
+  /** Whether a first view would be of use. */
+  get isWaitingForState() {
+    return this.#users.size > 0 && !this.placeholder && !this.status.hasState && !this.status.error
+  }
+
+  /** @param {Error} error Why the edits of the view are dropped, if no node has them yet. */
+  dropFirstView(error) {
+    this.#dropHeld()
+    if (this.link) this.link.showOwnState()
+    else this.#dropEarly(error)
     this.notify()
   }
 
@@ -548,7 +566,7 @@ export class SharedDocument {
       ...(this.#error && { error: this.#error }),
       ...(this.#held && { canUndo: false, canRedo: false }),
     }
-    status.hasState ||= this.placeholder === 'last state'
+    status.hasState ||= this.placeholder === 'last state' || Boolean(this.firstView?.stored)
     if (this.#held) status.pending++
     const isNew = Object.entries(status).some(([key, it]) => it !== Reflect.get(this.status, key))
     if (isNew) this.status = status

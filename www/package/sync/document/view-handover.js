@@ -1,4 +1,4 @@
-// Decides when a document's node takes over from a server-rendered first view.
+// Decides when a document's node takes over from a first view.
 //
 // The node takes over once its state is at least as new as the view. Before that it has only an
 // older cached copy, and shows that only if the user would otherwise miss something:
@@ -7,11 +7,13 @@
 // | ---------------- | ------------------------------------------------------------- |
 // | done nothing yet | the node is offline, or has pending work                      |
 // | edited the view  | the node is offline, and has work that the view does not show |
+//
+// A view that the page has fetched always follows the second row: another tab has made that copy.
 import { CONNECTING } from '../../common/connecting.js'
 import { hostOf } from '../../common/host-of.js'
 import { isPlain } from '../data/values.js'
 
-/** @import { ShownView } from '../../bindings/shown-view.js' */
+/** @import { ShownView } from './shown-view.js' */
 /** @import { Connection } from '../connection/connection.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 
@@ -31,7 +33,7 @@ export class ViewHandover {
   }
 
   /** @param {Pick<ShownView, 'index'> & Partial<ShownView>} view */
-  isDue({ index, isEdited, isIncomplete }) {
+  isDue({ index, isEdited, isIncomplete, stored }) {
     const { node, freshness } = this.#connection
     if (this.isDone || !node || freshness === 'early') return this.isDone
     const { phase, lastApplied, reason } = node.status()
@@ -39,7 +41,7 @@ export class ViewHandover {
     if (phase !== 'forming' || lastApplied >= index) return true
     const isOffline = reason !== null && reason !== CONNECTING
     const host = hostOf(node)
-    if (!isEdited) return isOffline || Boolean(host?.unsaved)
+    if (!isEdited && !stored) return isOffline || Boolean(host?.unsaved)
     return isOffline && Boolean(isIncomplete || host?.hasStoredWork)
   }
 

@@ -5,9 +5,9 @@ import { internalsOf } from '../../common/source.js'
 import { inAppTerms } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
-import { partsOf, rulesOf } from '../data/parts.js'
+import { documentParts } from '../data/document-parts.js'
 import { toShared } from '../data/scope.js'
-import { META, getIn, isPlain, own, setIn } from '../data/values.js'
+import { getIn, isPlain, own, setIn } from '../data/values.js'
 import { guardKeys, nodeMethods, withUser } from './document-methods.js'
 import { optionWarnings } from './document-warnings.js'
 import { nodeOptions } from './node-options.js'
@@ -16,17 +16,6 @@ import { nodeOptions } from './node-options.js'
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Model, StoreOptions } from './node-options.js' */
-
-/**
- * Prefixes the paths of `local` or `merge` with `doc.`. An invalid option is returned unchanged,
- * and is reported later.
- * @type {(option: any) => any}
- */
-const inDocument = (option) => {
-  if (Array.isArray(option)) return option.map((path) => `doc.${path}`)
-  if (!isPlain(option)) return option
-  return Object.fromEntries(Object.entries(option).map(([path, value]) => [`doc.${path}`, value]))
-}
 
 /**
  * Returns the option `methodsOnly`. Throws for a nested path such as `cards.votes`, which would
@@ -61,15 +50,11 @@ export const storedDefaults = ({ parts }, defaults, converter = new Converter(pa
  * @returns {[Model, Pick<StoreOptions, 'methods' | 'validate' | 'migrate'>]}
  */
 export const documentModel = (rules, defaults) => {
-  const { merge, local, validate, migrate } = rules()
-  // The rule for `doc` names `META` as the document's id. No data has that key, so a top-level `id`
-  // is an ordinary value, and changing it does not replace the whole document.
-  const all = { ...inDocument(rulesOf(merge)), doc: META }
+  const { validate, migrate } = rules()
   /** @type {Model} */
   const model = {
     keys: [],
-    parts: partsOf([], ['doc'], inDocument(local), all),
-    merge: all,
+    ...documentParts(rules()),
     initial: {},
     reduce: () => ({}),
     accepts: () => false,

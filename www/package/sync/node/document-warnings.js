@@ -19,6 +19,7 @@ export const OWN_OPTIONS = [
   'methodsOnly',
   'undo',
   'conflux',
+  'firstView',
   'onRejected',
   'onUnshared',
 ]

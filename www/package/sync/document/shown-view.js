@@ -1,8 +1,8 @@
-// A server-rendered state while a document shows it as its own. Every hook, edit and perform then
-// sees that state, with the user's work on it. sync/document/view-handover.js ends it.
+// A state from the server while a document shows it as its own. Every hook, edit and perform then
+// sees that state, with the user's work on it. view-handover.js ends it.
 
-/** @import { Slices } from '../sync/data/values.js' */
-/** @import { SharedDocument } from '../sync/document/shared-document.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { SharedDocument } from './shared-document.js' */
 
 export class ShownView {
   #document
@@ -13,6 +13,11 @@ export class ShownView {
    * @type {Set<string>}
    */
   keys = new Set()
+  /**
+   * Set if the page has fetched the view itself: the room's state, without the user's work.
+   * @type {Slices | undefined}
+   */
+  stored
   /** The user has edited the view, or has called a method. */
   isEdited = false
   /** The page has done something that the view does not show. */

@@ -1,0 +1,275 @@
+// With the option `firstView`, a first visitor sees the room before the engine has loaded.
+import assert from 'node:assert/strict'
+import { after, describe, it } from 'node:test'
+import { eventually as until } from '../relay/support.mjs'
+import { hasCachedCopy } from './cached-copy.mjs'
+import { STORED, startSite } from './first-visit.mjs'
+import { eventually, launch } from './support.mjs'
+
+const browser = await launch()
+after(() => browser.close())
+
+const WITH_VIEW = '{ firstView: true }'
+const LOGOUT = "import('/conflux-wasm/background.js').then(({ logout }) => logout())"
+const addCard = (id) => `board.set('cards', (cards) => [...cards, { id: '${id}' }])`
+const idsIn = async ({ server }) =>
+  (await server.read('board')).state.cards.map(({ id }) => id).join()
+
+const siteWithRoom = async (t) => {
+  const site = await startSite(t, browser)
+  await site.server.read('board')
+  return site
+}
+
+/** Resolves when the page shows the view. Its engine waits. */
+const showView = async (t, options = WITH_VIEW) => {
+  const site = await siteWithRoom(t)
+  const loadEngine = site.hold('script')
+  const page = await site.visit(options)
+  await eventually(page, 'board.status().hasState')
+  return { site, page, loadEngine }
+}
+
+/** Waits until a page has had all that it needs to show a view. */
+const hasDecided = async (site, page) => {
+  await site.hasToken(page)
+  await page.evaluate(
+    "import('/conflux-wasm/sharedfirstview.js').then(() => indexedDB.databases())",
+  )
+}
+
+/** JSON that tells dates, maps and sets from their stored forms. */
+const DESCRIBE = `JSON.stringify(board.get(), function (key, value) {
+  const kind = this[key]?.constructor.name
+  return ['Map', 'Set'].includes(kind) ? [kind, ...value] : kind === 'Date' ? [kind, value] : value
+})`
+
+it('shows the same values as the node, with one call of `authorize`', async (t) => {
+  const { site, page, loadEngine } = await showView(t)
+  const view = await page.evaluate(DESCRIBE)
+  assert.deepEqual(JSON.parse(view), {
+    title: 'The plan',
+    cards: [
+      { id: 'a', due: ['Date', '1970-01-01T00:00:00.000Z'], isOpen: false },
+      { id: 'b', isOpen: false },
+    ],
+    tags: ['Set', 'red'],
+    votes: ['Map', [5, 'yes']],
+    likes: 3,
+    tab: 'all',
+  })
+  assert.equal(
+    await page.evaluate('(cards = board.get().cards), board.getState().title'),
+    STORED.title,
+  )
+  loadEngine()
+  await page.evaluate('board.ready()')
+  assert.equal(await page.evaluate(DESCRIBE), view)
+  assert.ok(await page.evaluate('board.get().cards === cards'), 'nothing renders again')
+  assert.deepEqual(await page.evaluate('[seen, logged]'), [['', 'a,b'], []])
+  assert.deepEqual([site.authorized, site.sockets.length], [1, 1])
+})
+
+it("counts early edits as pending, and merges them with other users' changes", async (t) => {
+  const { site, page, loadEngine } = await showView(t)
+  await page.evaluate(addCard('mine'))
+  await page.evaluate(
+    "board.set({ likes: 4, title: 'The big plan', tags: new Set(['red', 'blue']) })",
+  )
+  await page.evaluate("void board.perform('add', ['performed'])")
+  assert.equal(await page.evaluate('board.status().pending'), 3)
+  const theirs = { cards: [{ id: 'theirs' }, { id: 'a' }], likes: 10, title: 'The plan B' }
+  await site.server.perform('board', 'put', [theirs])
+  loadEngine()
+  await page.evaluate('board.settled()')
+  const { state } = await site.server.read('board')
+  assert.deepEqual(
+    [await idsIn(site), state.likes, state.title, [...state.tags]],
+    ['theirs,a,mine,performed', 11, 'The big plan B', ['red', 'blue']],
+  )
+  const [seen, pending] = await page.evaluate('[seen, board.status().pending]')
+  assert.deepEqual([seen.slice(0, 3), pending], [['', 'a,b', 'a,b,mine'], 0])
+  for (const ids of seen.slice(2)) assert.match(ids, /a,.*mine/)
+})
+
+it('stays when another component opens the same document', async (t) => {
+  const { page } = await showView(t)
+  await page.evaluate('(second = createShared(options)).status()')
+  assert.deepEqual(await page.evaluate('[seen, second.status().hasState]'), [['', 'a,b'], true])
+})
+
+it('stays if the engine cannot be loaded, beside the error', async (t) => {
+  const { page, loadEngine } = await showView(t)
+  await page.evaluate('window.reportError = () => {}')
+  await page.route('**/conflux.js', (route) => route.abort())
+  loadEngine()
+  await eventually(page, "board.status().error?.code === 'CANNOT_LOAD'")
+  assert.deepEqual(await page.evaluate('seen'), ['', 'a,b'])
+})
+
+it("does not jump back to another tab's older copy while the page is offline", async (t) => {
+  const site = await siteWithRoom(t)
+  const sendToken = site.hold('token')
+  const loadEngine = site.hold('script')
+  const page = await site.visit(WITH_VIEW)
+  await page.evaluate(
+    "import('/conflux-wasm/sharedfirstview.js').then(() => indexedDB.databases())",
+  )
+  await until(() => site.authorized === 1 && site.count(/sharedengine/) === 1)
+  for (const name of ['token', 'script']) site.hold(name)()
+  const other = await site.visit()
+  await other.evaluate('board.ready()')
+  await hasCachedCopy(other)
+  await other.evaluate('board.close()')
+
+  await site.server.perform('board', 'add', ['c'])
+  sendToken()
+  await eventually(page, "seen.at(-1) === 'a,b,c'")
+  await page.route('**/token?*', (route) => route.abort())
+  site.server.gateway.close()
+  loadEngine()
+  await eventually(
+    page,
+    'board.node?.status().hasState && /failed|reached/.test(board.node.status().reason)',
+  )
+  assert.deepEqual(await page.evaluate('seen'), ['', 'a,b,c'])
+})
+
+describe('is gone', () => {
+  const GONE = "seen.at(-1) === '' && !board.status().hasState"
+
+  it('after a logout, with its edits, which the next user does not send', async (t) => {
+    const { site, page, loadEngine } = await showView(t)
+    await page.evaluate(addCard('mine'))
+    await page.evaluate(LOGOUT)
+    assert.deepEqual(await page.evaluate(`[${GONE}, rejected]`), [true, ['NOT_SENT']])
+    site.user = { sub: 'bob', role: 'write' }
+    loadEngine()
+    await page.evaluate('board.ready().then(() => board.settled())')
+    assert.equal(await idsIn(site), 'a,b')
+  })
+
+  it('after a logout in another tab', async (t) => {
+    const { site, page } = await showView(t)
+    const other = await site.visit("{ room: 'other' }")
+    await other.evaluate(LOGOUT)
+    await eventually(page, GONE)
+  })
+
+  it('after a logout while the node is connecting', async (t) => {
+    const site = await siteWithRoom(t)
+    await site.context.routeWebSocket(/\/ws/, () => {})
+    const page = await site.visit(WITH_VIEW)
+    await eventually(page, 'board.node && board.status().hasState')
+    await page.evaluate(addCard('mine'))
+    await page.evaluate(LOGOUT)
+    await eventually(page, '!/a|b/.test(seen.at(-1)) && !board.status().hasState')
+  })
+
+  it('once the user has lost access', async (t) => {
+    const { site, page, loadEngine } = await showView(t)
+    site.user = { sub: 'ann' }
+    await site.revoke('ann')
+    loadEngine()
+    await eventually(page, `${GONE} && board.status().denial === 'forbidden'`)
+  })
+
+  it('once the room is deleted', async (t) => {
+    const { site, page, loadEngine } = await showView(t)
+    assert.ok((await site.server.fetch('/api/rooms/board', { method: 'DELETE' })).ok)
+    loadEngine()
+    await eventually(page, "seen.at(-1) === '' && board.status().error?.code === 'ROOM_DELETED'")
+  })
+})
+
+describe('is not shown', () => {
+  it('if it arrives after a logout', async (t) => {
+    const site = await siteWithRoom(t)
+    site.hold('script')
+    const sendToken = site.hold('token')
+    const page = await site.visit(WITH_VIEW)
+    await until(() => site.authorized === 1)
+    await page.evaluate(LOGOUT)
+    sendToken()
+    await hasDecided(site, page)
+    assert.deepEqual(await page.evaluate('seen'), [''])
+  })
+
+  it("over an edit of a stored key's default, unlike one of a local key", async (t) => {
+    for (const [edit, shown] of [
+      [addCard('mine'), ['', 'mine']],
+      ["board.set('tab', 'open')", ['', 'a,b']],
+    ]) {
+      const site = await siteWithRoom(t)
+      const [loadEngine, sendToken] = [site.hold('script'), site.hold('token')]
+      const page = await site.visit(WITH_VIEW)
+      await page.evaluate(edit)
+      sendToken()
+      await hasDecided(site, page)
+      assert.deepEqual(await page.evaluate('seen'), shown)
+      loadEngine()
+      await page.evaluate('board.ready().then(() => board.settled())')
+      const isLocal = edit.includes('tab')
+      assert.equal(await page.evaluate('board.get().tab'), isLocal ? 'open' : 'all')
+      assert.deepEqual((await idsIn(site)).split(',').sort(), [
+        'a',
+        'b',
+        ...(isLocal ? [] : ['mine']),
+      ])
+    }
+  })
+
+  for (const offline of [true, false])
+    it(`over stored pending work, ${offline ? 'with' : 'without'} \`offline\``, async (t) => {
+      const site = await siteWithRoom(t)
+      const options = `{ firstView: true, offline: ${offline} }`
+      const earlier = await site.visit(options)
+      await earlier.evaluate('board.ready()')
+      await hasCachedCopy(earlier)
+      await earlier.evaluate(`board.node.simulate({ isolated: true }); ${addCard('stored')}`)
+      await earlier.goto('about:blank')
+      const loadEngine = site.hold('script')
+      // The page must not rely on the app leaving this key alone.
+      const page = await site.visit(options, { before: "localStorage.removeItem('conflux:users')" })
+      await hasDecided(site, page)
+      assert.deepEqual(await page.evaluate('seen'), [''])
+      loadEngine()
+      await page.evaluate('board.ready().then(() => board.settled())')
+      assert.equal(await idsIn(site), 'a,b,stored')
+    })
+
+  it('if its script cannot be loaded', async (t) => {
+    const site = await siteWithRoom(t)
+    await site.context.route('**/sharedfirstview.js', (route) => route.abort())
+    const page = await site.visit(WITH_VIEW)
+    await page.evaluate('board.ready()')
+    assert.deepEqual(await page.evaluate('[seen, logged]'), [['', 'a,b'], []])
+  })
+})
+
+it("is requested for each room's first visit only", async (t) => {
+  const site = await siteWithRoom(t)
+  await site.server.read('board:2')
+  const first = await site.visit(WITH_VIEW)
+  await first.evaluate('board.ready()')
+  await hasCachedCopy(first)
+  await (await site.visit(WITH_VIEW)).evaluate('board.ready()')
+  assert.deepEqual([site.count(/token/), site.count(/token\?firstView/)], [2, 1])
+
+  site.hold('script')
+  const other = await site.visit("{ firstView: true, room: 'board:2' }")
+  await eventually(other, "seen.at(-1) === 'a,b'")
+})
+
+it('works with a `headers` function, and on another origin', async (t) => {
+  const pages = await startSite(t, browser)
+  const origin = `http://127.0.0.1:${pages.web.address().port}`
+  const authorize = ({ headers }) => ({ sub: headers['x-user'], role: 'read' })
+  const { server, web } = await startSite(t, browser, { allowOrigins: [origin], authorize })
+  await server.read('board')
+  pages.hold('script')
+  const url = `http://127.0.0.1:${web.address().port}/conflux`
+  const channel = `{ url: '${url}', headers: async () => ({ 'x-user': 'ann' }) }`
+  const page = await pages.visit(`{ firstView: true, channel: ${channel} }`)
+  await eventually(page, "seen.at(-1) === 'a,b'")
+})

@@ -1,0 +1,124 @@
+// A document starts its `.wasm` file, token and socket before its engine's script has arrived.
+import assert from 'node:assert/strict'
+import { after, it } from 'node:test'
+import { eventually as until } from '../relay/support.mjs'
+import { startSite } from './first-visit.mjs'
+import { eventually, launch } from './support.mjs'
+
+const browser = await launch()
+after(() => browser.close())
+
+/** Opens a page whose engine waits, once the page has its first token response and a socket. */
+const startLoading = async (t, { user, server, options } = {}) => {
+  const site = await startSite(t, browser, server)
+  if (user !== undefined) site.user = user
+  const loadEngine = site.hold('script')
+  const page = await site.visit(options)
+  await site.hasToken(page)
+  await until(() => site.sockets.length === 1)
+  return { site, page, loadEngine }
+}
+
+const connectsQuietly = async (page) => {
+  await page.evaluate('board.ready()')
+  assert.deepEqual(await page.evaluate('[seen, statuses, logged, rejected]'), [
+    ['', 'a,b'],
+    [null, 'write'],
+    [],
+    [],
+  ])
+}
+
+it('requests each of them once, and shows `initial` until `hasState`', async (t) => {
+  const { site, page, loadEngine } = await startLoading(t)
+  await until(() => site.count(/\.wasm/) === 1)
+  assert.deepEqual(await page.evaluate('[seen, board.status().hasState]'), [[''], false])
+  loadEngine()
+  await connectsQuietly(page)
+  const counts = [site.authorized, site.sockets.length, site.count(/\.wasm/)]
+  assert.deepEqual([...counts, site.count(/firstview/i)], [1, 1, 1, 0])
+})
+
+it('does not download the `.wasm` file again after the main entry', async (t) => {
+  const site = await startSite(t, browser)
+  await connectsQuietly(
+    await site.visit('{}', { before: "await import('/conflux-wasm/browser.js')" }),
+  )
+  assert.equal(site.count(/\.wasm/), 1)
+})
+
+it('replaces a socket that the relay has closed for its silence, and keeps the token', async (t) => {
+  const server = { relayArgs: ['--idle-timeout', '2s', '--ping-interval', '500ms'] }
+  const { site, page, loadEngine } = await startLoading(t, { server })
+  await until(() => site.sockets[0].destroyed)
+  loadEngine()
+  await connectsQuietly(page)
+  assert.deepEqual([site.authorized, site.sockets.length], [1, 2])
+})
+
+it('reports nothing if the relay closes that socket while its first message is on the way', async (t) => {
+  const site = await startSite(t, browser)
+  let sockets = 0
+  await site.context.routeWebSocket(/\/ws/, (socket) => {
+    const reason = 'the client did not identify itself in time'
+    if (sockets++ === 0) socket.onMessage(() => socket.close({ code: 4400, reason }))
+    else socket.connectToServer()
+  })
+  await connectsQuietly(await site.visit())
+  assert.equal(sockets, 2)
+})
+
+it('does not report a refusal from before a login that the app makes meanwhile', async (t) => {
+  const { site, page, loadEngine } = await startLoading(t, { user: null })
+  site.user = { sub: 'ann', role: 'write' }
+  loadEngine()
+  await connectsQuietly(page)
+})
+
+it('reports a refusal that lasts', async (t) => {
+  const { page, loadEngine } = await startLoading(t, { user: null })
+  loadEngine()
+  await eventually(page, "board.status().denial === 'login'")
+})
+
+it('does not report a token that was revoked while the engine was loading', async (t) => {
+  const { site, page, loadEngine } = await startLoading(t)
+  await site.revoke('ann')
+  loadEngine()
+  await connectsQuietly(page)
+  assert.equal(site.authorized, 2)
+})
+
+it('never uses a token from before a logout', async (t) => {
+  const { site, page, loadEngine } = await startLoading(t)
+  await page.evaluate("import('/conflux-wasm/background.js').then(({ logout }) => logout())")
+  site.user = { sub: 'bob', role: 'write' }
+  loadEngine()
+  await connectsQuietly(page)
+  assert.equal(await page.evaluate('board.status().user'), 'bob')
+})
+
+it("calls the app's `token` and `headers` functions only once the engine has loaded", async (t) => {
+  const token =
+    "() => fetch('/conflux/token?room=board', { method: 'POST' }).then((it) => it.text())"
+  for (const channel of [`{ token: ${token} }`, '{ headers: () => ({}) }']) {
+    const site = await startSite(t, browser)
+    const loadEngine = site.hold('script')
+    const page = await site.visit(`{ channel: ${channel} }`)
+    await until(() => site.sockets.length === 1 && site.count(/\.wasm/) === 1)
+    assert.equal(site.authorized, 0)
+    loadEngine()
+    await connectsQuietly(page)
+    assert.deepEqual([site.authorized, site.sockets.length], [1, 1])
+  }
+})
+
+it('connects a prerendered page only when the user opens it', async (t) => {
+  const site = await startSite(t, browser)
+  const before = "Object.defineProperty(document, 'prerendering', { value: true })"
+  const page = await site.visit('{ firstView: true }', { before })
+  await page.evaluate('board.loaded().then(() => {})')
+  assert.deepEqual([site.authorized, site.sockets.length], [0, 0])
+  await page.evaluate("document.dispatchEvent(new Event('prerenderingchange'))")
+  await connectsQuietly(page)
+})

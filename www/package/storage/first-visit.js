@@ -1,0 +1,19 @@
+// Looks for anything that this browser has stored of a room, without reading it.
+import { COPY_PREFIX } from './copy.js'
+import { databaseNames } from './database.js'
+import { keysWith, queueName, tailPrefix } from './journals/tails.js'
+
+/**
+ * Whether the browser has neither a cached copy of a room, nor pending work for it. Never rejects.
+ * @type {(url: string, room: string) => Promise<boolean>}
+ */
+export const isFirstVisit = async (url, room) => {
+  try {
+    if (typeof indexedDB.databases !== 'function') return false
+    if (keysWith(tailPrefix({ channel: { url, room } })).length > 0) return false
+    const [copy, queues] = [`${COPY_PREFIX}${url}:${room}`, queueName(url, room, '')]
+    return !(await databaseNames('')).some((name) => name === copy || name.startsWith(queues))
+  } catch {
+    return false
+  }
+}
