@@ -27,6 +27,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/browser/sync.test.mjs",
     "tests/browser/people.test.mjs",
     "tests/browser/presence.test.mjs",
+    "tests/browser/head-start.test.mjs",
     // The core, and these lists.
     "tests/core/lib.rs",
     "src/lib.rs",
@@ -38,6 +39,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/file-copies.test.mjs",
     "tests/relay/vite.test.mjs",
     "tests/relay/latest-state.test.mjs",
+    "tests/relay/first-view-route.test.mjs",
     "relay/tests/restless.rs",
     "relay/tests/commands.rs",
     "relay/src/lib.rs",
