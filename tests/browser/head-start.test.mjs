@@ -98,6 +98,15 @@ it('never uses a token from before a logout', async (t) => {
   assert.equal(await page.evaluate('board.status().user'), 'bob')
 })
 
+it('does not use a token from before the app has set a cookie', async (t) => {
+  const authorize = ({ headers }) => ({ sub: headers.cookie ?? 'guest', role: 'write' })
+  const { page, loadEngine } = await startLoading(t, { server: { authorize } })
+  await page.evaluate("document.cookie = 'user=bob'")
+  loadEngine()
+  await connectsQuietly(page)
+  assert.equal(await page.evaluate('board.status().user'), 'user=bob')
+})
+
 it("calls the app's `token` and `headers` functions only once the engine has loaded", async (t) => {
   const token =
     "() => fetch('/conflux/token?room=board', { method: 'POST' }).then((it) => it.text())"

@@ -13,9 +13,10 @@ const LONGEST_SILENCE = 8_000
  */
 export const takeToken = (head) => {
   if (!head?.token) return undefined
-  const { token, isRefused, login } = head
+  const { token, isRefused, login, cookie } = head
   delete head.token
-  if (login !== loginStamp()) return undefined
+  // An app may name its user in a cookie only after `createShared`.
+  if (login !== loginStamp() || cookie !== globalThis.document?.cookie) return undefined
   return isRefused ? 'refused' : token
 }
 

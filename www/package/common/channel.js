@@ -80,6 +80,7 @@ export const GATE = Symbol.for('conflux.gate')
  * What a document has started before its engine: see entries/head-start.js.
  * @typedef {object} HeadStart
  * @property {string} login The `loginStamp` when it began.
+ * @property {string} [cookie] The page's cookies then.
  * @property {number} startedAt
  * @property {WebSocket} [socket]
  * @property {Promise<import('./address.js').TokenResponse>} [token] Removed if it rejects.

@@ -21,7 +21,11 @@ export const startEarly = (document, engine) => {
   const { url, route } = urlsOf(channel) ?? {}
   if (!room || !url) return undefined
   /** @type {HeadStart} */
-  const head = { login: loginStamp(), startedAt: performance.now() }
+  const head = {
+    login: loginStamp(),
+    cookie: globalThis.document?.cookie,
+    startedAt: performance.now(),
+  }
   opening = opening.filter(({ readyState }) => readyState === 0)
   if (!channel.WebSocket && opening.length < MAX_HANDSHAKES)
     opening.push((head.socket = new WebSocket(withQuery(url, `room=${encodeURIComponent(room)}`))))
