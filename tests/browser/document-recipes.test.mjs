@@ -141,6 +141,15 @@ it('loading.md never shows an empty list, and says when the page is outdated or 
   await shows(newer, 'cannot be opened')
 })
 
+it('loading.md shows a shared link before the engine has loaded', async (t) => {
+  const modules = { './board.js': await code('loading', 'firstView'), main: LOADING }
+  const seed = () => ({ cards: [{ id: 'a', text: 'milk' }] })
+  const { open, context, server } = await setUp(t, modules, { seed })
+  await server.read('board')
+  await context.route('**/*.wasm', () => {})
+  await shows(await open(), 'milk')
+})
+
 it('loading.md shows a message without the engine, and on plain HTTP', async (t) => {
   const { origin, context } = await setUp(t, { './board.js': TABS, main: LOADING })
   await context.route('**/*.wasm', (route) => route.abort())

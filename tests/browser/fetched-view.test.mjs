@@ -238,6 +238,14 @@ describe('is not shown', () => {
       assert.equal(await idsIn(site), 'a,b,stored')
     })
 
+  it("with the app's own token, which a warning says", async (t) => {
+    const site = await siteWithRoom(t)
+    const token = await site.server.token('board', site.user)
+    const page = await site.visit(`{ firstView: true, channel: { token: '${token}' } }`)
+    await page.evaluate('board.ready()')
+    assert.match(await page.evaluate('logged.join()'), /^conflux: `firstView` is ignored beside/)
+  })
+
   it('if its script cannot be loaded', async (t) => {
     const site = await siteWithRoom(t)
     await site.context.route('**/sharedfirstview.js', (route) => route.abort())

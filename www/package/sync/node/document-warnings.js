@@ -125,6 +125,10 @@ const kindMeant = (rule, value) => {
 export const optionWarnings = (options) => {
   const { initial, merge, local, methodsOnly } = options
   const warnings = Object.entries(options).flatMap(([name, value]) => checkOption(name, value))
+  if (options.firstView && options.channel?.token)
+    warnings.push(
+      '`firstView` is ignored beside `channel.token`: send a login with `channel.headers`',
+    )
   for (const [option, paths] of Object.entries({ merge, local, methodsOnly })) {
     for (const name of Array.isArray(paths) ? paths : Object.keys(isPlain(paths) ? paths : {})) {
       const { meant, value } = resolvePath(`${name}`, initial)
