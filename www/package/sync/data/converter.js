@@ -20,7 +20,7 @@ import { isContainer, isPlain, isSameKind, map } from './values.js'
 /** @import { Slices } from './values.js' */
 
 /** @param {any} rule */
-const isConversion = (rule) => ['date', 'map', 'set'].includes(rule?.kind)
+export const isConversion = (rule) => ['date', 'map', 'set'].includes(rule?.kind)
 
 /** @param {string} key */
 const isEscaped = (key) => {
@@ -38,7 +38,7 @@ export const decodeKey = (key) => {
 }
 
 /** @type {(value: unknown, kind?: Kind) => unknown} */
-const unwrap = (value, kind) => {
+export const unwrap = (value, kind) => {
   if (kind === 'date' && value instanceof Date) return value.toJSON() ?? value
   if (kind === 'set' && value instanceof Set) return [...value]
   if (kind === 'map' && value instanceof Map && [...value.keys()].every(isId))
@@ -47,7 +47,7 @@ const unwrap = (value, kind) => {
 }
 
 /** @type {(json: unknown, kind?: Kind) => unknown} */
-const wrap = (json, kind) => {
+export const wrap = (json, kind) => {
   if (kind === 'date' && typeof json === 'string' && /^[+-]?\d{4,6}-\d\d-\d\d/.test(json))
     return Number.isNaN(Date.parse(json)) ? json : new Date(json)
   if (kind === 'set' && Array.isArray(json)) return new Set(json)

@@ -7,7 +7,6 @@ import { hostOf } from '../../common/host-of.js'
 import { claimsOf } from '../../common/login.js'
 import { checkFunction, describe, invalid } from '../../common/options.js'
 import { CHANGE, inAppTerms } from '../data/change.js'
-import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
 import { enter, toShared } from '../data/scope.js'
 import { getIn, isContainer, isPlain, map, own } from '../data/values.js'
@@ -20,6 +19,7 @@ import { Editor } from '../merge/operations.js'
 import { joinRuns, splitRuns } from '../merge/runs.js'
 import { editOfCurrent, setsText } from '../merge/text-edits.js'
 import { repairRoot } from './judge.js'
+import { MethodConverter } from './method-converter.js'
 
 /** @import { AnyNode, Callback, Judge } from '../../api/context.js' */
 /** @import { Admission } from '../../common/channel.js' */
@@ -82,14 +82,12 @@ const complete = ({ defaults = [] }, state) =>
 
 /**
  * A method's `this`: its node, with the app's state and the user.
- * @type {(node: Judge, model: Model, provisional: Slices) => Judge}
+ * @type {(node: Judge, model: Model, converter: MethodConverter, provisional: Slices) => Judge}
  */
-const thisFor = (node, model, provisional) => {
-  // Each call gets a new converter. A converter caches the Maps and Sets that it creates, and a
-  // method may mutate them.
-  const converter = new Converter(model.parts)
+const thisFor = (node, model, converter, provisional) => {
+  converter.startCall()
   /** @param {Slices} state */
-  const read = ({ doc }) => converter.fromJson({ doc: Object.freeze({ ...doc }) }).doc
+  const read = ({ doc }) => converter.fromJson(Object.freeze({ ...doc }))
   const members = {
     // A page that has not connected yet knows no claims.
     performer: withUser(node.performer, node.optimistic ? userOf(node) : null),
@@ -118,12 +116,11 @@ const asDifference = (edit, cell, seed) => {
 }
 
 /**
- * Returns the edits that apply `changes` to `state`. They contain only differences, so a growing
- * text, such as a streamed answer, is not stored whole each time.
- * @type {(model: Model, state: Slices, changes: Slices, seed: string) => Edit[]}
+ * Returns the edits that give `state` the keys of `json`. They contain only differences, so a
+ * growing text, such as a streamed answer, is not stored whole each time.
+ * @type {(model: Model, state: Slices, json: Slices, seed: string) => Edit[]}
  */
-const editsFor = (model, state, changes, seed) => {
-  const json = new Converter(model.parts).toJson({ doc: changes }).doc
+const editsFor = (model, state, json, seed) => {
   const after = complete(model, { doc: { ...state.doc, ...json } })
   const draft = new Draft(state, model.parts)
   const editor = new Editor(draft)
@@ -148,16 +145,24 @@ const editsFor = (model, state, changes, seed) => {
   return edits
 }
 
-/** @type {(node: Judge, model: Model, name: string, run: (self: Judge) => any) => unknown} */
-const judgeMethod = (node, model, name, run) => {
+/**
+ * @type {(
+ *   node: Judge,
+ *   model: Model,
+ *   converter: MethodConverter,
+ *   name: string,
+ *   run: (self: Judge) => any,
+ * ) => unknown}
+ */
+const judgeMethod = (node, model, converter, name, run) => {
   if (node.optimistic)
     model.onPredict?.((doc) => {
-      const json = toShared(new Converter(model.parts).toJson({ doc }).doc, model.parts[0].scope)
-      return run(thisFor(node, model, frozen({ doc: json })))
+      const json = toShared(converter.toJson(doc), model.parts[0].scope)
+      return run(thisFor(node, model, converter, frozen({ doc: json })))
     })
   const [stored, repair] = repairRoot(model, node.getProvisionalState())
   const state = complete(model, stored)
-  const result = run(thisFor(node, model, state))
+  const result = run(thisFor(node, model, converter, state))
   // The node reports an Error and a Promise itself.
   if (result === undefined || result === null || result instanceof Error) return result
   if (result instanceof Promise) return result
@@ -165,7 +170,9 @@ const judgeMethod = (node, model, name, run) => {
     throw new TypeError(
       `\`${name}\` must return the keys that change, and returned ${describe(result)}`,
     )
-  const edits = inAppTerms(() => editsFor(model, state, result, node.performId))
+  const edits = inAppTerms(() =>
+    editsFor(model, state, converter.toJson(result, state.doc), node.performId),
+  )
   if (edits.length === 0) return undefined
   const defaults = neededDefaults(model.defaults ?? [], edits, stored)
   const first = defaults.map((it) => ({ op: 'set', ...it, isDefault: true }))
@@ -188,6 +195,7 @@ const judgeMethod = (node, model, name, run) => {
 export const nodeMethods = (model, current) => {
   const methods = current() ?? {}
   if (!isPlain(methods)) throw invalid(`\`methods\` must be an object, and is ${describe(methods)}`)
+  const converter = new MethodConverter(model.parts[0].scope)
   return map(methods, (method, name) => {
     if (name === 'dispatch')
       throw invalid('a document uses the name `dispatch`: rename that method')
@@ -198,7 +206,7 @@ export const nodeMethods = (model, current) => {
      */
     return function (...args) {
       const latest = current()?.[name] ?? method
-      return judgeMethod(this, model, name, (self) => latest.apply(self, args))
+      return judgeMethod(this, model, converter, name, (self) => latest.apply(self, args))
     }
   })
 }
