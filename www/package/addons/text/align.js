@@ -31,13 +31,30 @@ const MAX_DIFFERENCES = 2000
 export const splitsPair = (text, at) => (text.codePointAt(at - 1) ?? 0) > 0xffff
 
 /**
+ * How many characters two texts have in common at their start or end, up to `max`. This is a binary
+ * search, because comparing slices is far quicker than a loop over their characters.
+ * @type {(a: string, b: string, max: number, isAtEnd?: boolean) => number}
+ */
+export const commonLength = (a, b, max, isAtEnd) => {
+  let [low, high] = [0, max]
+  while (low < high) {
+    const middle = (low + high + 1) >> 1
+    /** @param {string} text */
+    const part = (text) =>
+      isAtEnd ? text.slice(-middle, text.length - low) : text.slice(low, middle)
+    if (part(a) === part(b)) low = middle
+    else high = middle - 1
+  }
+  return low
+}
+
+/**
  * The runs if one text is the other with one insertion.
  * @type {(from: string, to: string) => Run[] | undefined}
  */
 const oneInsertion = (from, to) => {
   const [short, long] = from.length < to.length ? [from, to] : [to, from]
-  let start = 0
-  while (start < short.length && short[start] === long[start]) start++
+  let start = commonLength(short, long, short.length)
   if (splitsPair(long, start)) start--
   if (!long.endsWith(short.slice(start))) return undefined
   return [

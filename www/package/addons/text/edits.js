@@ -1,7 +1,7 @@
 // Edits of a shared text: creating and combining them, and fitting them to the current text.
 import { checkDeadline } from '../../common/deadline.js'
 import { fail } from '../../common/errors.js'
-import { align, carryOver, splitsPair } from './align.js'
+import { align, carryOver, commonLength, splitsPair } from './align.js'
 import { applyStep, revise, splice } from './spans.js'
 
 /** @import { SharedText, TextChange, TextEdit } from '../../types/text.js' */
@@ -20,16 +20,6 @@ export const MAX_STEPS = 100
 /** A longer step is not added to an earlier edit. */
 const MAX_COMBINED = 1000
 
-/**
- * How many of 0, 1, 2, … pass in a row.
- * @type {(max: number, passes: (n: number) => boolean) => number}
- */
-const count = (max, passes) => {
-  let n = 0
-  while (n < max && passes(n)) n++
-  return n
-}
-
 /** @type {(text: string, at: number, end: number, insert: string) => EditStep} */
 export const stepIn = (text, at, end, insert) => ({
   length: text.length,
@@ -47,14 +37,10 @@ export const stepIn = (text, at, end, insert) => ({
  */
 export const diff = (from, to, caret = to.length) => {
   const shorter = Math.min(from.length, to.length)
-  /** @param {number} max */
-  const suffix = (max) => count(max, (n) => from.at(-1 - n) === to.at(-1 - n))
-  let start = count(
-    shorter - suffix(Math.min(shorter, to.length - caret)),
-    (n) => from[n] === to[n],
-  )
+  const afterCaret = commonLength(from, to, Math.min(shorter, to.length - caret), true)
+  let start = commonLength(from, to, shorter - afterCaret)
   if (splitsPair(from, start)) start--
-  let tail = suffix(shorter - start)
+  let tail = commonLength(from, to, shorter - start, true)
   if (splitsPair(from, from.length - tail)) tail--
   return stepIn(from, start, from.length - tail, to.slice(start, to.length - tail))
 }

@@ -46,14 +46,8 @@ export const canonical = (value) =>
       : part,
   ) ?? ''
 
-/**
- * A hash of 53 bits. It detects accidental differences, and is not meant to resist an attacker:
- * `validate` sees the real states.
- * @param {unknown} value
- */
-export const fingerprint = (value) => {
-  checkDeadline()
-  const text = canonical(value)
+/** @param {string} text */
+const hash = (text) => {
   let [low, high] = [0x811c9dc5, text.length]
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i)
@@ -62,6 +56,28 @@ export const fingerprint = (value) => {
     high ^= high >>> 15
   }
   return ((high >>> 11) * 2 ** 32 + (low >>> 0)).toString(36)
+}
+
+/**
+ * The long strings that were hashed last. An edit of a text starts from the result of the one
+ * before, which its undo has hashed.
+ * @type {[text: string, hash: string][]}
+ */
+const recent = []
+const [MAX_RECENT, LONG] = [4, 256]
+
+/**
+ * A hash of 53 bits. It detects accidental differences, and is not meant to resist an attacker:
+ * `validate` sees the real states.
+ * @param {unknown} value
+ */
+export const fingerprint = (value) => {
+  checkDeadline()
+  if (typeof value !== 'string' || value.length < LONG) return hash(canonical(value))
+  const known = recent.find(([text]) => text === value)
+  if (known) return known[1]
+  if (recent.unshift([value, hash(canonical(value))]) > MAX_RECENT) recent.pop()
+  return recent[0][1]
 }
 
 /**
