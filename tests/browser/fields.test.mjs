@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { Random } from '../package-sim/random.mjs'
 import { serve } from './static.mjs'
-import { ROUNDS, engine, openSite } from './support.mjs'
+import { ROUNDS, engine, leftOut, openSite } from './support.mjs'
 import { launchWebKit } from './webdriver.mjs'
 
 const MAC_CHORDS = {
@@ -300,6 +300,12 @@ it('textarea: remote edits leave the same lines in view', async (t) => {
         [lineAt(10), 'd\n'],
       ],
     ],
+    'a line added above and one removed below': [
+      [
+        [lineAt(60), '', lineAt(61) - lineAt(60)],
+        [lineAt(10), 'new\n'],
+      ],
+    ],
     'a deletion of the view': [[[lineAt(30), '', lineAt(70) - lineAt(30)]], 'line 70'],
   }
   // The selection is out of view, because a browser may scroll to it.
@@ -317,6 +323,53 @@ it('textarea: remote edits leave the same lines in view', async (t) => {
       assert.equal(await topLine(), expected, `${name}, with ${place}`)
     }
   }
+})
+
+const NEEDS_METRICS = leftOut({ others: 'only Chromium counts layouts' })
+
+it('textarea: a remote key costs a scrolled field one layout', NEEDS_METRICS, async (t) => {
+  const { page, select } = await open(t, 'textarea', LINES)
+  const session = await page.context().newCDPSession(page)
+  await session.send('Performance.enable')
+  const layouts = async () => {
+    await page.evaluate('look(bound).then(() => look(bound))')
+    const { metrics } = await session.send('Performance.getMetrics')
+    return metrics.find(({ name }) => name === 'LayoutCount').value
+  }
+  const places = {
+    'no focus': () => {},
+    'a caret': () => select(lineAt(41)),
+    'a range': () => select(lineAt(41), lineAt(42)),
+  }
+  for (const [place, prepare] of Object.entries(places)) {
+    await prepare()
+    await page.evaluate('look(bound).then(() => void (bound.scrollTop = 800))')
+    for (const line of [3, 40, 80]) {
+      const first = await page.evaluate('look(bound)')
+      for (const key of [`${lineAt(line) + 1}, 'x'`, `${lineAt(line) + 1}, '', 1`]) {
+        const before = await layouts()
+        await page.evaluate(`remote(${key})`)
+        assert.equal((await layouts()) - before, 1, `remote(${key}), with ${place}`)
+        assert.equal(await page.evaluate('bound.scrollTop'), 800)
+      }
+      assert.deepEqual(await page.evaluate('look(bound)'), first)
+    }
+  }
+})
+
+it('textarea: a word that stops wrapping above the view leaves the same lines in view', async (t) => {
+  const long = ` ${'_'.repeat(16)}`
+  const { page } = await open(t, 'textarea', LINES.replace('line 3', `line 3${long}`))
+  // At the end, the browser lowers the scroll position when the text shrinks.
+  const distanceToEnd = () =>
+    page.evaluate('look(bound).then(() => bound.scrollHeight - bound.scrollTop)')
+  await page.evaluate('void (bound.scrollTop = bound.scrollHeight - bound.clientHeight - 10)')
+  const [distance, top] = [await distanceToEnd(), await page.evaluate('bound.scrollTop')]
+  await page.evaluate(`remote(${lineAt(4) - 1}, '', ${long.length})`)
+  assert.deepEqual(
+    [await distanceToEnd(), await page.evaluate('bound.scrollTop')],
+    [distance, top - 20],
+  )
 })
 
 for (const [direction, letter, sign] of [

@@ -40,15 +40,20 @@ const rulerOf = (field) => {
   }
   // The scroll size of a text that fits would be the size of the field.
   const filler = axis.unit.repeat(viewport)
-  const fillerSize = sizeOf(filler)
+  /** @type {number | undefined} */
+  let fillerSize
   /**
    * Where the line or character after `prefix` starts.
    * @param {string} prefix
    */
-  const startOf = (prefix) => sizeOf(prefix + filler) - fillerSize
+  const startOf = (prefix) => {
+    fillerSize ??= sizeOf(filler)
+    return sizeOf(prefix + filler) - fillerSize
+  }
   const sign = isInput && getComputedStyle(field).direction === 'rtl' ? -1 : 1
   return {
     scroll: Math.abs(scroll),
+    size,
     viewport,
     sizeOf,
     startOf,
@@ -83,6 +88,13 @@ export const scrollToKeep = (field, next) => {
   const ruler = (field.scrollTop || field.scrollLeft) && rulerOf(field)
   if (!ruler) return undefined
   const changes = changesBetween(old, next)
+  // Most keys in a <textarea> add no line, so they move nothing. The layout that shows this is the
+  // one that the new value needs anyway. Two changes could cancel each other out.
+  if (changes.length === 1 && field.tagName !== 'INPUT') {
+    const [{ at, end, newEnd }] = changes
+    const hasLineBreak = (old.slice(at, end) + next.slice(at, newEnd)).includes('\n')
+    if (!hasLineBreak && ruler.sizeOf(next) === ruler.size) return undefined
+  }
   // Find the last change that follows a character before the viewport. Each probe costs a layout,
   // so this is a binary search.
   let [low, high] = [0, changes.length]
