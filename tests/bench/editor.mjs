@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { openPage } from '../browser/support.mjs'
 import { freePort, packageDir, startRelay } from '../node/support.mjs'
+import { measureFields } from './field.mjs'
 import { waitFor } from './profile.mjs'
 import { openSite } from './site.mjs'
 import { inTurn } from './table.mjs'
@@ -14,7 +15,9 @@ export const compares =
   'Tiptap in two Chromium profiles, with the Yjs provider (`offline`, a local relay) and with y-websocket and y-indexeddb. One user types ' +
   '20,000 keys (3,000 with `--quick`), each in a message of its own; a tenth delete, and the caret jumps every 100. The other page is the judge. CPU is that of both ' +
   'pages’ processes, including the editor and painting, over 500 keys at 40 ms each. The upload is that of both pages, with snapshots and ' +
-  'without awareness. The state is compared with `Y.encodeStateAsUpdate` every 250 keys of the second half, and the largest ratio counts.'
+  'without awareness. The state is compared with `Y.encodeStateAsUpdate` every 250 keys of the second half, and the largest ratio counts. ' +
+  'The rows for a field use a `<textarea>` on a document, whose judge is another profile. An own key is the CPU time of the typist’s ' +
+  'scripts until it is saved, without layout. A remote key is typed above the visible part of 30,000 characters.'
 
 const [CONFLUX, PEER] = ['Conflux', 'y-websocket + y-indexeddb']
 const [WINDOW, PAUSE, BATCH] = [500, 40, 250]
@@ -111,6 +114,7 @@ const measure = async (results, site, who, url, keys) => {
 }
 
 export default async ({ results, rounds, quick }) => {
+  const only = new RegExp(process.env.CONFLUX_ONLY ?? '')
   const site = await openSite()
   await bundle()
   const servers = {
@@ -118,6 +122,9 @@ export default async ({ results, rounds, quick }) => {
     [PEER]: await startPeerServer(),
   }
   for (const round of rounds(quick ? 1 : 3)) {
+    if (only.test('field'))
+      await measureFields(results, site, `ws://${servers[CONFLUX].address}/ws`)
+    if (!only.test('Tiptap')) continue
     for (const who of inTurn([CONFLUX, PEER], round))
       await measure(results, site, who, `ws://${servers[who].address}/ws`, quick ? 3_000 : 20_000)
   }

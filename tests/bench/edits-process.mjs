@@ -6,7 +6,7 @@ import { setImmediate as nextTask } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import WebSocket, { WebSocketServer } from 'ws'
 
-const { role, library, folder, data, size, storage, port } = JSON.parse(process.argv[2])
+const { role, library, folder, data, size, hasMethod, storage, port } = JSON.parse(process.argv[2])
 const entry = (name) => import(pathToFileURL(path.join(folder, `${name}.js`)).href)
 
 const idOf = (i) => `r${(1e6 + i * 104_729).toString(36)}`
@@ -18,6 +18,7 @@ const placeOf = (n) => (n * 7919) % size
 const SEEDS = {
   list: () => ({ items: records() }),
   local: () => ({ items: records() }),
+  dates: () => ({ items: records().map((it, i) => ({ ...it, due: new Date(1.7e12 + i * 1e6) })) }),
   map: () => ({ items: Object.fromEntries(records().map((it) => [it.id, it])) }),
   columns: () => ({ items: records(), done: records(size) }),
 }
@@ -55,6 +56,14 @@ const EDITS = {
 
 const shared = {
   initial: { items: data === 'map' ? {} : [] },
+  ...(hasMethod && {
+    methods: {
+      edit(n) {
+        return EDITS['one field'](this.getProvisionalState(), n)
+      },
+    },
+  }),
+  ...(data === 'dates' && { merge: { 'items.*.due': { kind: 'date' } } }),
   ...(data === 'local' && {
     local: { 'items.*.measured': { width: 40 }, 'items.*.dragging': false },
   }),
@@ -82,7 +91,8 @@ const withConflux = {
     await board.ready()
     return {
       async edit(name, n) {
-        board.set((state) => EDITS[name](state, n))
+        if (hasMethod) await board.perform('edit', [n])
+        else board.set((state) => EDITS[name](state, n))
         await nextTask()
         await board.node.settled()
       },

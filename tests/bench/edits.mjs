@@ -11,20 +11,25 @@ export const compares =
   '`NODE_ENV=production`, and the server stores in SQLite. The relay is not counted. A record is 60 bytes of JSON. The writer makes an immutable ' +
   'update with `set`, which is counted, and waits for each acknowledgement. 1,000 edits come first, or as many as fit into 10 s, so that V8 has ' +
   'compiled the code. With `local`, each record has local properties, as in React Flow. Yjs has a minimal server without storage. With plain ' +
-  'copies, there is no library, and each process spreads the map once. Memory is the heap and the buffers of each process after two edits.'
+  'copies, there is no library, and each process spreads the map once. Memory is the heap and the buffers of each process after two edits. ' +
+  'A method runs in the writer and on the server.'
 
 const PROCESS = fileURLToPath(new URL('edits-process.mjs', import.meta.url))
 const [YJS, COPIES] = ['Yjs', 'Plain copies']
 const WARM_UP = { turns: 10, ms: 10_000 }
 const TURN = { most: 100, ms: 1500 }
 
-/** The edits of a group take turns on the same document. There are as many removals as appends. */
+/**
+ * The edits of a group take turns on the same document. There are as many removals as appends. A
+ * `variant` is other data, which is compared with `data`.
+ */
 const GROUPS = [
   { data: 'list', sizes: [100, 20_000], edits: ['one field'], peer: YJS },
   { data: 'map', sizes: [10_000], edits: ['one field'], peer: COPIES },
   { data: 'list', sizes: [100, 10_000], edits: ['append', 'remove', 'move within a list'] },
   { data: 'local', sizes: [100, 10_000], edits: ['one field with `local`'] },
   { data: 'columns', sizes: [100, 10_000], edits: ['move between lists'] },
+  { data: 'list', sizes: [5000], edits: ['a method'], variant: 'dates' },
 ]
 
 const startProcess = async (setup) => {
@@ -68,11 +73,15 @@ const openRoom = async (setup) => {
 
 const BUILD_SUBJECTS = BUILDS.map(({ name, folder }) => ({ who: name, library: 'conflux', folder }))
 
-const measureGroup = async ({ results, rounds, quick }, { data, sizes, edits, peer }) => {
+const measureGroup = async ({ results, rounds, quick }, { data, sizes, edits, peer, variant }) => {
   const subjects = [...BUILD_SUBJECTS, ...(peer ? [{ who: peer, library: peer }] : [])]
+  const hasMethod = edits.includes('a method')
   const rooms = []
   for (const subject of subjects)
-    for (const size of sizes) rooms.push(await openRoom({ ...subject, data, size }))
+    for (const size of sizes) {
+      rooms.push(await openRoom({ ...subject, data, size, hasMethod }))
+      if (variant) rooms.push(await openRoom({ ...subject, data: variant, size, hasMethod }))
+    }
   // In short turns, because appends would otherwise make the small list large.
   for (const room of rooms) {
     const end = performance.now() + WARM_UP.ms * edits.length
@@ -83,12 +92,15 @@ const measureGroup = async ({ results, rounds, quick }, { data, sizes, edits, pe
     for (const edit of edits) {
       const times = new Map()
       for (const room of inTurn(rooms, round)) times.set(room, await room.turn(edit, TURN))
-      for (const [{ who, size }, ms] of times) {
+      for (const [{ who, size, data }, ms] of times) {
         const count = size.toLocaleString('en')
-        const what = `${edit}, ${data === 'map' ? 'map' : 'list'} of ${count}`
+        const suffix = data === variant ? ` with ${variant}` : ''
+        const what = `${edit}, ${data === 'map' ? 'map' : 'list'} of ${count}${suffix}`
         results.add(what, who, 'ms', ms, peer)
         const small = rooms.find((room) => room.who === who && room.size < size)
         if (small) results.add(`${what} vs. 100`, who, '×', ms / times.get(small))
+        const plain = data === variant && rooms.find((room) => room.who === who)
+        if (plain) results.add(`${what} vs. without`, who, '×', ms / times.get(plain))
       }
     }
   }

@@ -38,7 +38,7 @@ export const serveSite = async () => {
   const folder = path.resolve(process.env.CONFLUX_BENCH, 'site')
   await rm(folder, { recursive: true, force: true })
   await build({
-    entryPoints: ['index.html', 'tab.js', 'redux.js', 'worker.js', 'app.html', 'apps/app.js', 'apps/large.js', 'network/tab.js'].map(source),
+    entryPoints: ['index.html', 'tab.js', 'redux.js', 'worker.js', 'field.js', 'app.html', 'apps/app.js', 'apps/large.js', 'network/tab.js'].map(source),
     outdir: folder,
     bundle: true,
     format: 'esm',
