@@ -1,4 +1,4 @@
-// A counter page on a slow connection, without a bundler.
+// Page loads on a slow connection: a shared board (first-visit.mjs), and a counter without a bundler.
 import { once } from 'node:events'
 import { readFileSync, readdirSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -6,9 +6,15 @@ import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { launch } from '../browser/support.mjs'
 import { packageDir } from '../node/support.mjs'
+import { prepareVisits } from './first-visit.mjs'
 
 export const compares =
-  'A page with a shared counter and no bundler, from navigation until its first action is committed, against downloading only the `.wasm` file. ' +
+  'A visit opens a React board with 30 stored cards in a room of `createServer`, or with Yjs, Hocuspocus and y-indexeddb, and adds a card ' +
+  'as soon as they are painted. The pages are Vite production builds, served with gzip over HTTP/1.1. A return visit has the cache and the storage of the first. ' +
+  'Times are from navigation, in Chromium with a CPU four times slower. A proxy limits requests and WebSockets to 1.6 Mbit/s and 150 ms, without TCP or TLS handshakes. ' +
+  'Another proxy counts round trips, by passing on what the page has sent one round at a time. It also counts the bytes of bodies and messages ' +
+  'until the content shows, and holds back the engine of a first view until then. Hocuspocus has no authentication, and confirms an edit before storing it. ' +
+  'The other rows are a page with a shared counter and no bundler, from navigation until its first action is committed, against downloading only the `.wasm` file. ' +
   'Chromium with an empty cache, throttled to 1.6 Mbit/s and 150 ms, gzip. Requests include the page itself. Without a ' +
   'preload link, the page, `browser.js`, `conflux.js` and the `.wasm` file load in sequence: “downloads only” is that floor.'
 
@@ -72,7 +78,9 @@ export default async ({ results, rounds }) => {
     results.add('requests', who, 'requests', requests, 'first page')
     return page
   }
-  for (const _ of rounds()) {
+  const visits = await prepareVisits(browser, results)
+  for (const round of rounds()) {
+    await visits.measure(round)
     await (await open('preload.html', 'first page with preload link')).close()
     const page = await open('plain.html', 'first page')
     const chain = [
@@ -84,5 +92,6 @@ export default async ({ results, rounds }) => {
     await page.close()
   }
   await browser.close()
+  await visits.close()
   server.close()
 }

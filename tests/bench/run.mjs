@@ -30,7 +30,7 @@ const CONTESTS = {
   wakeups: [300, 60],
   redux: [180, 40],
   editor: [900, 120],
-  'first-page': [25, 8],
+  'first-page': [420, 60],
   size: [20, 20],
 }
 

@@ -40,7 +40,7 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     if needs(options, "services") || needs(options, "wakeups") {
         programs::require(&["postgres", "redis", "openssl"])?;
     }
-    if ["editor", "edits", "network", "relay", "server", "services", "wakeups"]
+    if ["editor", "edits", "first-page", "network", "relay", "server", "services", "wakeups"]
         .iter()
         .any(|contest| needs(options, contest))
     {
@@ -82,7 +82,7 @@ fn needs(options: &Bench, contest: &str) -> bool {
 
 /// Whether a contest will run that gives each build its own relay.
 fn compares_relays(options: &Bench) -> bool {
-    needs(options, "network") || needs(options, "server")
+    ["first-page", "network", "server"].iter().any(|contest| needs(options, contest))
 }
 
 /// Builds the commits to compare with. Returns their folders.
