@@ -30,6 +30,12 @@ const STABLE = 30_000
 const LONGEST_SHUTDOWN = 10_000
 /** pm2 and systemd signal the relay too. It then waits so long for the server to close, in ms. */
 const SIGNAL_DELAY = 20_000
+/**
+ * The server has a connection of its own to each open room. These limits hold 1,000 rooms with four
+ * users each, besides the rooms that are open for hooks and effects or have just been left. One
+ * address, such as an office, can use 1,000 rooms, but cannot fill the server.
+ */
+const LIMITS = ['--max-connections', '6000', '--max-rooms', '2000', '--max-per-address', '1500']
 const WAYS_OUT =
   '. If your deployment starts the new server before it stops the old one, set `waitForData`. Servers that run side by side need `database`, `bus` and `key`'
 
@@ -90,7 +96,8 @@ export class ChildRelay {
     const { program, data, keyFile, args, env, report, onWait } = this.#settings
     // The last of two equal flags counts, so the app's cannot replace those after them.
     const flags = [
-      ...['--port', '0', '--data', data, ...args, '--host', '127.0.0.1', '--judges', 'role'],
+      ...['--port', '0', '--data', data, ...LIMITS, ...args],
+      ...['--host', '127.0.0.1', '--judges', 'role'],
       ...['--auth-key', keyFile, '--log-format', 'json', '--exit-with-stdin'],
     ]
     // Detached, so that Ctrl-C reaches only this process, which may still need the relay.

@@ -35,6 +35,7 @@ pub(super) const FILES: &[&str] = &[
     // The relay, its command line, and each HTTP route with each kind of token.
     "tests/relay/access.test.mjs",
     "tests/relay/backend-client.test.mjs",
+    "tests/relay/capacity.test.mjs",
     "tests/relay/private.test.mjs",
     "tests/relay/file-copies.test.mjs",
     "tests/relay/vite.test.mjs",
