@@ -3,6 +3,7 @@
 import {
   COLLECTIONS,
   DISK,
+  FIRST_VIEW,
   FOLLOWER,
   IMPORT,
   ISOLATED_CPU,
@@ -183,7 +184,20 @@ const firstPageBudgets = (find) => {
     find('first-page', what, 'first page with preload link'),
   )
   const label = 'A page with a preload link and no bundler, until its first action'
+  /** @type {(label: string, who: string, limit: number) => Budget} */
+  const trips = (label, who, limit) => {
+    const { p50, unit } = find(
+      'first-page',
+      'first visit: round trips until the content shows',
+      who,
+    )
+    return budget(label, 'first-page', p50, limit, unit)
+  }
+  const paint = find('first-page', 'first visit: time until the content is painted', FIRST_VIEW)
   return [
+    trips('A first visit to a room, until its content shows', 'Conflux', 5),
+    trips('The same with `firstView`', FIRST_VIEW, 3),
+    budget('The same: time until the paint, vs. Yjs', 'first-page', paint.ratio ?? NaN, 1.2),
     budget(`${label}: requests`, 'first-page', requests.p50, 6, 'requests'),
     budget(`${label}: time vs. the \`.wasm\` file`, 'first-page', time.ratio ?? NaN, 1.7),
   ]

@@ -314,9 +314,36 @@ const mutations = (find) =>
     ),
   )
 
+/**
+ * Counts and sizes are the same in every run, so they keep their digits.
+ * @param {Find} find
+ */
+const visits = (find) =>
+  table(
+    ['Scenario', 'Conflux', 'With `firstView`', HOCUSPOCUS],
+    [
+      'First visit: round trips until the content shows',
+      'First visit: download that the content needs',
+      'First visit: time until the content is painted',
+      'First visit: round trips until an edit is saved',
+      'First visit: time until an edit is saved',
+      'Return visit: time until the content is painted',
+      'Return visit: round trips until an edit is saved',
+      'Return visit: time until an edit is saved',
+    ].map((label) => [
+      label,
+      ...['Conflux', FIRST_VIEW, HOCUSPOCUS].map((who) => {
+        const row = find('first-page', label.toLowerCase(), who)
+        if (row.unit === 'ms') return amount(row)
+        return row.unit === 'KB' ? `${measured(row)} KB` : measured(row)
+      }),
+    ]),
+  )
+
 /** The page's tables, by the names of their markers. */
 export const TABLES = {
   size,
+  visits,
   workloads,
   edits,
   mutations,
