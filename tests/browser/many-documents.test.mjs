@@ -1,5 +1,6 @@
 // A page opens a few sockets at a time, and those that wait for their turn do not time out.
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { after, it } from 'node:test'
 import { startSite } from './first-visit.mjs'
 import { eventually, launch } from './support.mjs'
@@ -65,4 +66,25 @@ it('if no socket opens, all of them time out and say so after ten seconds', asyn
     page,
     `logged.filter((it) => /cannot be reached/.test(it)).length >= ${DOCUMENTS}`,
   )
+})
+
+it('sends nothing on a socket that is closing, which Chromium would log', async (t) => {
+  const site = await startSite(t, browser)
+  const page = await site.visit()
+  await page.evaluate('board.ready()')
+  const logged = []
+  page.on('console', (message) => logged.push(message.text()))
+  // A close frame, from a proxy that keeps the TCP connection open.
+  const [socket] = site.sockets
+  socket.unpipe().write(Uint8Array.of(0x88, 2, 3, 0xe8))
+  socket.write = () => true
+  await once(socket.resume(), 'data')
+  await page.evaluate("board.set('likes', 4), board.settled()")
+  assert.deepEqual(logged, [])
+})
+
+it('a socket that fails without a `close` event makes way for the next', async (t) => {
+  const { page } = await openWithFakeSockets(t)
+  const FAIL = 'count = sockets.length; [...sockets].forEach((it) => it.onerror({}))'
+  assert.equal(await page.evaluate(`${FAIL}; sockets.length - count`), 4)
 })

@@ -7,12 +7,12 @@ const queues = /** @type {Map<string, Set<PageSocket>>} */ (new Map())
 
 /** Has the part of WebSocket's interface that websocket.js uses. */
 export class PageSocket {
-  readyState = 0
   /** @type {(() => void) | null} */ onopen = null
   /** @type {((event: MessageEvent) => void) | null} */ onmessage = null
   /** @type {((event: Event) => void) | null} */ onerror = null
   /** @type {((event: { code: number, reason: string }) => void) | null} */ onclose = null
   /** @type {WebSocket | undefined} */ #socket
+  #isClosed = false
   #address
   #queue
   #onAdvance
@@ -32,6 +32,12 @@ export class PageSocket {
     this.#queue.add(this)
   }
 
+  /** A socket that was open already counts as connecting until `onopen` is called. */
+  get readyState() {
+    const state = this.#isClosed ? 3 : (this.#socket?.readyState ?? 0)
+    return state === 1 && this.#queue.has(this) ? 0 : state
+  }
+
   get bufferedAmount() {
     return this.#socket?.bufferedAmount
   }
@@ -42,8 +48,9 @@ export class PageSocket {
   }
 
   close() {
+    this.#isClosed = true
     this.#socket?.close()
-    this.#leaveQueue(3)
+    this.#leaveQueue()
   }
 
   /** @param {WebSocket} socket */
@@ -53,26 +60,29 @@ export class PageSocket {
     socket.onopen = () => this.#handleOpen()
     socket.onmessage = (event) => this.onmessage?.(event)
     socket.onclose = (event) => this.#handleClose(event)
-    socket.onerror = (event) => this.onerror?.(event)
+    socket.onerror = (event) => {
+      // No `close` event follows in Node.js 20, or after a violation of a CSP in Chromium.
+      this.#leaveQueue()
+      this.onerror?.(event)
+    }
     if (socket.readyState === 1) queueMicrotask(() => this.#handleOpen())
   }
 
   #handleOpen() {
     if (this.readyState !== 0) return
-    this.#leaveQueue(1)
+    this.#leaveQueue()
     for (const other of this.#queue) other.#onAdvance()
     this.onopen?.()
   }
 
   /** @param {{ code: number, reason: string }} event */
   #handleClose(event) {
-    this.#leaveQueue(3)
+    this.#isClosed = true
+    this.#leaveQueue()
     this.onclose?.(event)
   }
 
-  /** @param {number} readyState */
-  #leaveQueue(readyState) {
-    this.readyState = readyState
+  #leaveQueue() {
     this.#queue.delete(this)
     for (const next of [...this.#queue].slice(0, MAX_HANDSHAKES)) next.#connect()
   }
