@@ -156,6 +156,15 @@ it('a large state can be cloned, serialized and updated with Immer', async (t) =
   assert.deepEqual(ann.getState().cards[1], { ...card(1), due: new Date(1002) })
 })
 
+it('a record that has moved is converted by the rules of each place', () => {
+  const rules = { 'doc.cards.*.due': { kind: 'date' }, 'doc.done.*.tags': { kind: 'set' } }
+  const converter = new MethodConverter(partsOf([], ['doc'], [], rules)[0].scope)
+  const record = { due: new Date(0).toJSON(), tags: ['a'] }
+  converter.startCall()
+  assert.deepEqual(converter.fromJson({ cards: [record] }).cards, [{ ...record, due: new Date(0) }])
+  assert.deepEqual(converter.fromJson({ done: [record] }).done, [{ ...record, tags: new Set('a') }])
+})
+
 describe('with any calls, the results are those of a new Converter for each call', () => {
   const rules = {
     ...['cards', 'done', 'byId', 'map', 'columns.*.cards'].reduce(

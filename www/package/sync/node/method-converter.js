@@ -15,8 +15,8 @@ import { isContainer, isPlain, isSameKind, isSameList, map } from '../data/value
 /**
  * @typedef {object} Call The latest call of a method.
  * @property {number} id
- * @property {Map<object, unknown>} values The lists, objects, maps and sets that it has received,
- *   by their JSON.
+ * @property {Map<PathConverter, Map<object, unknown>>} values The lists, objects, maps and sets
+ *   that it has received at each path, by their JSON.
  */
 /**
  * @typedef {object} Source What a view stands for.
@@ -98,7 +98,8 @@ class PathConverter {
     if (!isContainer(json)) return wrap(json, this.#kind)
     if (this.#needsView(json, isInLarge))
       return this.#viewOf.get(json) ?? this.#createView(json, isInLarge)
-    const { values } = this.#call
+    const values = this.#call.values.get(this) ?? new Map()
+    this.#call.values.set(this, values)
     if (!values.has(json)) {
       const isInner = isInLarge || isLarge(json)
       const parts =
