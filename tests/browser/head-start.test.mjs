@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, it } from 'node:test'
 import { eventually as until } from '../relay/support.mjs'
-import { startSite } from './first-visit.mjs'
+import { RULES, startSite } from './first-visit.mjs'
 import { eventually, launch } from './support.mjs'
 
 const browser = await launch()
@@ -130,4 +130,86 @@ it('connects a prerendered page only when the user opens it', async (t) => {
   assert.deepEqual([site.authorized, site.sockets.length], [0, 0])
   await page.evaluate("document.dispatchEvent(new Event('prerenderingchange'))")
   await connectsQuietly(page)
+})
+
+it('closes its socket if the document is closed, or its engine cannot be loaded', async (t) => {
+  const before = `
+    window.reportError = () => {}
+    window.WebSocket = class extends WebSocket {
+      close() { window.isClosed = true }
+    }`
+  for (const isBroken of [false, true]) {
+    const site = await startSite(t, browser)
+    const loadEngine = site.hold('script')
+    const page = await site.visit('{}', { before })
+    await until(() => site.sockets.length === 1)
+    if (isBroken) await page.route('**/conflux.js', (route) => route.abort())
+    else await page.evaluate('void board.close()')
+    loadEngine()
+    await eventually(page, 'window.isClosed')
+  }
+})
+
+it('uses the `token` or `headers` function of a later `createShared`', async (t) => {
+  const authorize = ({ headers }) => ({ sub: headers['x-user'] ?? 'guest', role: 'write' })
+  for (const name of ['token', 'headers']) {
+    const options = `{ channel: { ${name}: undefined } }`
+    const { site, page, loadEngine } = await startLoading(t, { server: { authorize }, options })
+    const token = await site.server.token('board', { sub: 'bob', role: 'write' })
+    const value = JSON.stringify(name === 'token' ? token : { 'x-user': 'bob' })
+    await page.evaluate(`void createShared({ ...options, channel: { ${name}: () => (${value}) } })`)
+    loadEngine()
+    await connectsQuietly(page)
+    assert.equal(await page.evaluate('board.status().user'), 'bob')
+  }
+})
+
+it("connects to the URL that the app's own `conflux` function chooses", async (t) => {
+  const [site, other] = [await startSite(t, browser), await startSite(t, browser)]
+  const token = await other.server.token('board', other.user)
+  const url = `http://127.0.0.1:${other.web.address().port}/conflux`
+  const before = "window.main = await import('/conflux-wasm/browser.js')"
+  const channel = `{ ...it.channel, url: '${url}', token: '${token}' }`
+  const options = `{ conflux: (it) => main.default({ ...it, channel: ${channel} }) }`
+  await connectsQuietly(await site.visit(options, { before }))
+  assert.equal(other.sockets.length, 1)
+})
+
+it('opens one socket in a worker', async (t) => {
+  const site = await startSite(t, browser)
+  const page = await site.visit("{ room: 'other' }")
+  await page.evaluate('board.ready()')
+  const origin = new URL(page.url()).origin
+  const code = `
+    import conflux from '${origin}/conflux-wasm/browser.js'
+    import { createShared } from '${origin}/conflux-wasm/shared.js'
+    const channel = { url: '${origin}/conflux' }
+    await createShared({ room: 'board', channel, conflux, ...${RULES} }).ready()
+    postMessage('ready')`
+  await page.evaluate((code) => {
+    const url = URL.createObjectURL(new Blob([code], { type: 'text/javascript' }))
+    const worker = new Worker(url, { type: 'module' })
+    return new Promise((onmessage, onerror) => Object.assign(worker, { onmessage, onerror }))
+  }, code)
+  assert.deepEqual([site.authorized, site.sockets.length], [2, 2])
+})
+
+it('reports a server that is down behind its proxy', async (t) => {
+  const site = await startSite(t, browser)
+  await site.context.clock.install()
+  site.server.gateway.close()
+  const loadEngine = site.hold('script')
+  const before = `
+    const { text } = Response.prototype
+    Response.prototype.text = function () {
+      return text.call(this).finally(() => (window.hasResponse = true))
+    }`
+  const page = await site.visit('{}', { before })
+  await until(() => page.evaluate('window.hasResponse'))
+  loadEngine()
+  await page.evaluate('board.loaded().then(() => {})')
+  await until(async () => {
+    await site.context.clock.runFor(2000)
+    return page.evaluate('/cannot be reached/.test(logged)')
+  })
 })

@@ -234,13 +234,13 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   /** @type {Record<string, (event?: string) => void>} */
   const act = {
     getToken() {
-      const early = takeToken(head)
+      const early = takeToken(head, address, options)
       isEarlyToken = Boolean(early)
       if (early === 'refused') return tell('got_token', false)
       const requestedIn = loginStamp()
       requestedAt = performance.now()
       tokens
-        .next(early && Object(token).from(early))
+        .next(early)
         .then((next) => {
           if (!isClosed) relation.token(next)
           return next
@@ -362,10 +362,10 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   }
 
   const open = () => {
-    const early = takeSocket(head)
+    const early = takeSocket(head, own ? undefined : address)
     isEarlySocket = Boolean(early)
     const mine =
-      own || !globalThis.document
+      own || !(early || globalThis.document)
         ? new WebSocket(address + back)
         : new PageSocket(address + back, () => tell('advanced'), early)
     socket = mine
@@ -595,7 +595,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       stopWatching()
       tokens.end()
       socket?.close()
-      takeSocket(head)?.close()
+      takeSocket(head)
     },
     send,
     broadcast: (frame) => send('', frame),

@@ -61,6 +61,13 @@ const devUser = () => {
 export const withQuery = (url, query) => `${url}${url.includes('?') ? '&' : '?'}${query}`
 
 /**
+ * A value that changes when `channel.headers` may name another user.
+ * @param {unknown} headers
+ */
+export const keyOfHeaders = (headers) =>
+  typeof headers === 'function' ? headers : JSON.stringify(headers)
+
+/**
  * Rejects with `isOutage` if the server cannot be reached.
  * @param {string} route
  * @param {ServerChannel} channel

@@ -79,12 +79,15 @@ export const GATE = Symbol.for('conflux.gate')
 /**
  * What a document has started before its engine: see entries/head-start.js.
  * @typedef {object} HeadStart
+ * @property {string} address The URL of the room's socket.
+ * @property {unknown} headers The result of `keyOfHeaders`.
  * @property {string} login The `loginStamp` when it began.
  * @property {string} [cookie] The page's cookies then.
  * @property {number} startedAt
  * @property {WebSocket} [socket]
  * @property {Promise<import('./address.js').TokenResponse>} [token] Removed if it rejects.
- * @property {boolean} [isRefused] The server has answered, but not with a token.
+ * @property {Response} [response] Set when `token` has resolved.
+ * @property {number} [epoch] An epoch of the room whose first view the page shows.
  */
 /** The key of a head start in the options of a `websocket` channel. */
 export const HEAD_START = /* @__PURE__ */ Symbol.for('conflux.headStart')

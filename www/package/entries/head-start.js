@@ -1,6 +1,6 @@
 // Starts a room's token request and socket while a document's engine is still loading. The node's
 // channel takes both over for its first attempt to connect.
-import { requestToken, urlsOf, withQuery } from '../common/address.js'
+import { keyOfHeaders, requestToken, urlsOf, withQuery } from '../common/address.js'
 import { MAX_HANDSHAKES } from '../common/channel.js'
 import { loginStamp, readLogin } from '../common/login.js'
 
@@ -22,13 +22,15 @@ export const startEarly = (document, engine) => {
   if (!room || !url) return undefined
   /** @type {HeadStart} */
   const head = {
+    address: withQuery(url, `room=${encodeURIComponent(room)}`),
+    headers: keyOfHeaders(channel.headers),
     login: loginStamp(),
     cookie: globalThis.document?.cookie,
     startedAt: performance.now(),
   }
   opening = opening.filter(({ readyState }) => readyState === 0)
   if (!channel.WebSocket && opening.length < MAX_HANDSHAKES)
-    opening.push((head.socket = new WebSocket(withQuery(url, `room=${encodeURIComponent(room)}`))))
+    opening.push((head.socket = new WebSocket(head.address)))
   // The app's own functions may depend on what it sets up after `createShared`.
   if (!route || (typeof channel.headers === 'function' && !firstView)) return head
 
@@ -47,7 +49,7 @@ export const startEarly = (document, engine) => {
       : request(firstView)
   head.token = token
   token.then(
-    ({ response }) => (head.isRefused = !response.ok || response.redirected),
+    ({ response }) => (head.response = response),
     () => delete head.token,
   )
   if (script)

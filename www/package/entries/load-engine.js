@@ -29,5 +29,8 @@ export const loadEngine = async (document, conflux, requestCore) => {
   } catch (cause) {
     const message = `Conflux's scripts cannot be loaded (${cause}), so nothing is shared or saved: reload the page`
     throw Object.assign(fail('CANNOT_LOAD', message), { cause })
+  } finally {
+    // The document may have been closed meanwhile, or may fail to open.
+    setTimeout(() => document.link ?? head?.socket?.close())
   }
 }
