@@ -98,6 +98,26 @@ it('stays when another component opens the same document', async (t) => {
   assert.deepEqual(await page.evaluate('[seen, second.status().hasState]'), [['', 'a,b'], true])
 })
 
+it('has a default that is added later in `getState()` too', async (t) => {
+  const { page } = await showView(t)
+  await page.evaluate("void createShared({ ...options, initial: { color: 'red' } })")
+  assert.equal(await page.evaluate('board.getState().color'), 'red')
+})
+
+it("keeps its dates' identity after a method is predicted on a large list", async (t) => {
+  const site = await siteWithRoom(t)
+  const cards = Array.from({ length: 100 }, (_, id) => ({ id, due: new Date(id).toJSON() }))
+  await site.server.perform('board', 'put', [{ cards }])
+  await site.context.routeWebSocket(/\/ws/, () => {})
+  const page = await site.visit(WITH_VIEW)
+  await eventually(page, 'board.node && board.status().hasState')
+  await page.evaluate(
+    "board.perform('add', ['c']), (card = board.get().cards[1]), (due = card.due)",
+  )
+  await page.evaluate("void board.perform('add', ['d'])")
+  assert.deepEqual(await page.evaluate('[board.get().cards.length, card.due === due]'), [102, true])
+})
+
 it('stays if the engine cannot be loaded, beside the error', async (t) => {
   const { page, loadEngine } = await showView(t)
   await page.evaluate('window.reportError = () => {}')
@@ -180,6 +200,20 @@ describe('is gone', () => {
     loadEngine()
     await eventually(page, "seen.at(-1) === '' && board.status().error?.code === 'ROOM_DELETED'")
   })
+
+  for (const isEdited of [true, false])
+    it(`once a new room has its name, ${isEdited ? 'with' : 'before'} its edits`, async (t) => {
+      const { site, page, loadEngine } = await showView(t)
+      if (isEdited) await page.evaluate(addCard('mine'))
+      for (const method of ['DELETE', 'PUT'])
+        assert.ok((await site.server.fetch('/api/rooms/board', { method })).ok)
+      await site.server.perform('board', 'put', [{ cards: [{ id: 'new' }] }])
+      loadEngine()
+      await page.evaluate('board.ready().then(() => board.settled())')
+      assert.equal(await idsIn(site), 'new')
+      const [seen, rejected] = await page.evaluate('[seen, rejected]')
+      assert.deepEqual([seen.slice(-2), rejected], [['', 'new'], isEdited ? ['ROOM_DELETED'] : []])
+    })
 })
 
 describe('is not shown', () => {

@@ -12,8 +12,8 @@ const MAX_JSON = 1_000_000
 const MAX_GZIPPED = 50_000
 
 /**
- * Returns the gzipped token, a line break and `{ index, state }`. Returns nothing if the room does
- * not exist, is no document, has another version, is large or slow, or if anything fails.
+ * Returns the gzipped token, a line break and `{ index, epoch, state }`. Returns nothing if the
+ * room does not exist, is no document, has another version, is large or slow, or if anything fails.
  *
  * Compressing a secret with users' text reveals nothing here, because other origins cannot cause
  * these requests, and tokens differ from second to second.
@@ -26,6 +26,10 @@ export const firstViewBody = async (fetch, { token, room, version }) => {
     const query = new URLSearchParams({ name: room, timeout: `${TIMEOUT}` })
     const headers = { authorization: `Bearer ${token}` }
     const signal = AbortSignal.timeout(TIMEOUT)
+    // This comes first, so that a deleted room's state never gets the epoch of its successor.
+    const info = await fetch(`/api/rooms/-/info?${query}`, { headers, signal })
+    if (!info.ok) return void (await info.body?.cancel())
+    const epoch = Number((await info.json()).at.split('.')[1])
     const answer = await fetch(`/api/rooms/-/state?${query}`, { headers, signal })
     if (!answer.ok || Number(answer.headers.get('content-length')) > MAX_JSON)
       return void (await answer.body?.cancel())
@@ -33,7 +37,8 @@ export const firstViewBody = async (fetch, { token, room, version }) => {
     // See document-parts.js.
     const isDocument = state?.[META]?.merge?.rules?.doc === META && isPlain(state.doc)
     if (!isDocument || stored !== version) return undefined
-    const body = await promisify(gzip)(`${token}\n${JSON.stringify({ index, state: state.doc })}`)
+    const view = JSON.stringify({ index, epoch, state: state.doc })
+    const body = await promisify(gzip)(`${token}\n${view}`)
     return body.length <= MAX_GZIPPED ? body : undefined
   } catch {
     // The socket runs into the same problem, and reports it.

@@ -1,5 +1,6 @@
 // Keeps work that was meant for a deleted room out of a new room with the same name. Each journal
 // names an epoch of its room, and the relay refuses a connection that sends one from before.
+import { HEAD_START } from '../../common/channel.js'
 
 /** @import { JournalHost } from '../../api/host.js' */
 /** @import { Journals } from './journals.js' */
@@ -25,8 +26,12 @@ export class Deletion {
     if (!this.#host.isRoom || (this.#hasEntered && own.epoch > 0)) return
     const { term, phase } = this.#host.core().status()
     this.#hasEntered ||= phase === 'member' && term > 0
-    if (own.epoch > 0 || term === 0) return
-    own.epoch = term
+    // Edits of a first view are meant for its room. A later journal no longer has such edits.
+    const head = Object(this.#host.channelOptions)[HEAD_START] ?? {}
+    const epoch = head.epoch ?? term
+    delete head.epoch
+    if (own.epoch > 0 || epoch === 0) return
+    own.epoch = epoch
     if (own.database && this.#host.tickets.performs.size > 0)
       own.write((log) => log.restamp()).catch(() => {})
   }

@@ -42,8 +42,7 @@ const watchAccess = (document, view) => {
   const logouts = (jobs().onLogout ??= new Set()).add(drop)
   const unlisten = listen([[globalThis, 'storage', ({ key }) => key === LOGIN_KEY && drop()]])
   const check = () => {
-    const { access, error } = document.status
-    if (access === 'denied' || error?.code === 'ROOM_DELETED') drop()
+    if (document.status.access === 'denied' || document.link?.host?.ending.wasDeleted) drop()
     if (document.firstView === view) return
     document.listeners.delete(check)
     logouts.delete(drop)
@@ -53,13 +52,14 @@ const watchAccess = (document, view) => {
 }
 
 /** @type {(document: SharedDocument, json: string, head: HeadStart) => void} */
-export const showFirstView = (document, json, { login }) => {
-  if (login !== loginStamp() || !document.isWaitingForState) return
-  const { index, state } = JSON.parse(json)
+export const showFirstView = (document, json, head) => {
+  if (head.login !== loginStamp() || !document.isWaitingForState) return
+  const { index, epoch, state } = JSON.parse(json)
   const values = toShown(document, state)
   if (!values) return
   const view = new ShownView(document)
   view.stored = { ...document.initial, ...pick(values, Object.keys(state)) }
   view.add(values, index)
+  head.epoch = epoch
   watchAccess(document, view)
 }

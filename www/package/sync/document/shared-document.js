@@ -172,6 +172,8 @@ export class SharedDocument {
     )
     this.defaults = [...byPath.values()]
     this.initial = withDefaults({}, this.defaults)
+    const view = this.firstView
+    if (view?.stored) view.stored = withDefaults(view.stored, this.defaults)
     const keepsState = this.link || this.#held || this.placeholder
     this.state = withDefaults(keepsState ? this.state : (this.#early?.state ?? {}), this.defaults)
     this.#isRedefined = true

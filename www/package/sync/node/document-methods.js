@@ -7,6 +7,7 @@ import { hostOf } from '../../common/host-of.js'
 import { claimsOf } from '../../common/login.js'
 import { checkFunction, describe, invalid } from '../../common/options.js'
 import { CHANGE, inAppTerms } from '../data/change.js'
+import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
 import { enter, toShared } from '../data/scope.js'
 import { getIn, isContainer, isPlain, map, own } from '../data/values.js'
@@ -158,7 +159,10 @@ const judgeMethod = (node, model, converter, name, run) => {
   if (node.optimistic)
     model.onPredict?.((doc) => {
       const json = toShared(converter.toJson(doc), model.parts[0].scope)
-      return run(thisFor(node, model, converter, frozen({ doc: json })))
+      const changes = run(thisFor(node, model, converter, frozen({ doc: json })))
+      // The page shows the result, so it must not have getters whose values last for one call.
+      if (!isPlain(changes)) return undefined
+      return new Converter(model.parts).fromJson({ doc: converter.toJson(changes) }).doc
     })
   const [stored, repair] = repairRoot(model, node.getProvisionalState())
   const state = complete(model, stored)
