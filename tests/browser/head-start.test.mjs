@@ -107,6 +107,33 @@ it('does not use a token from before the app has set a cookie', async (t) => {
   assert.equal(await page.evaluate('board.status().user'), 'user=bob')
 })
 
+it('does not use a token from before `board.node?.reconnect()`', async (t) => {
+  const { site, page, loadEngine } = await startLoading(t, { user: { sub: 'guest', role: 'read' } })
+  site.user = { sub: 'ann', role: 'write' }
+  await page.evaluate('board.node?.reconnect()')
+  loadEngine()
+  await connectsQuietly(page)
+})
+
+it('keeps its token while add-ons wait for the node', async (t) => {
+  const { site, page, loadEngine } = await startLoading(t)
+  await page.evaluate(async () => {
+    const names = ['shared', 'files', 'text']
+    const modules = await Promise.all(names.map((name) => import(`/conflux-wasm/${name}.js`)))
+    const { avatars, cursors, openFiles, bindText } = Object.assign({}, ...modules)
+    const add = (tag) => document.body.appendChild(document.createElement(tag))
+    const { board } = globalThis
+    avatars(add('div'), { of: board })
+    cursors(add('div'), { of: board })
+    bindText(add('textarea'), board, 'title')
+    openFiles(board).uploads()
+    board.set('tab', 'open')
+  })
+  loadEngine()
+  await connectsQuietly(page)
+  assert.equal(site.authorized, 1)
+})
+
 it("calls the app's `token` and `headers` functions only once the engine has loaded", async (t) => {
   const token =
     "() => fetch('/conflux/token?room=board', { method: 'POST' }).then((it) => it.text())"

@@ -11,6 +11,7 @@
  * @property {{
  *   reject(error: ConfluxError, change: {}): void,
  *   listeners: { isEditing: boolean },
+ *   headStart?: object,
  * }} document The document, which all its handles share.
  * @property {{ state: object, status: SharedStatus }} first What a server renders.
  * @property {{ view?: unknown }} [rendered] The first view of `withFirstView`.
@@ -63,9 +64,14 @@ export const TIMING = /* @__PURE__ */ Symbol.for('conflux.timing')
 export const subscribeTo = (source, callback, timing = 'version') =>
   source.subscribe(Object.assign(() => callback(), { [TIMING]: timing }))
 
-/** @type {(source: unknown) => AnyNode | undefined} */
-export const nodeOf = (source) =>
-  isShared(source) ? source.node : /** @type {AnyNode | undefined} */ (source ?? undefined)
+/**
+ * Unlike the app's own read of `node`, this keeps the token of a head start.
+ * @type {(source: any) => AnyNode | undefined}
+ */
+export const nodeOf = (source) => {
+  if (!isShared(source)) return source ?? undefined
+  return internalsOf(source)?.document.headStart ? undefined : source.node
+}
 
 /**
  * Calls `start` with each node that a source has, now or later. If `start` returns a function, that
@@ -86,7 +92,7 @@ export const followNode = (source, start) => {
   }
   switchTo(nodeOf(source))
   const unsubscribe = isShared(source)
-    ? subscribeTo(source, () => switchTo(source.node))
+    ? subscribeTo(source, () => switchTo(nodeOf(source)))
     : undefined
   return () => {
     unsubscribe?.()

@@ -3,7 +3,6 @@ import { fail } from '../common/errors.js'
 import { startEarly } from './head-start.js'
 
 /** @import { Conflux } from '../api/context.js' */
-/** @import { HeadStart } from '../common/channel.js' */
 /** @import { Connect, SharedDocument } from '../sync/document/shared-document.js' */
 
 /**
@@ -14,23 +13,17 @@ import { startEarly } from './head-start.js'
  */
 export const loadEngine = async (document, conflux, requestCore) => {
   const engine = import('./sharedengine.js').then(({ start }) => start(conflux))
-  /** @type {HeadStart | undefined} */
-  let head
   try {
     // A prerendered page connects only when the user opens it.
-    if (!Object(globalThis.document).prerendering) head = startEarly(document, engine)
+    if (!Object(globalThis.document).prerendering) document.headStart = startEarly(document, engine)
     if (!conflux) requestCore?.()
   } catch {
     // The engine runs into the same problem, and reports it.
   }
   try {
-    const connect = await engine
-    return (opened) => connect(opened, head)
+    return await engine
   } catch (cause) {
     const message = `Conflux's scripts cannot be loaded (${cause}), so nothing is shared or saved: reload the page`
     throw Object.assign(fail('CANNOT_LOAD', message), { cause })
-  } finally {
-    // The document may have been closed meanwhile, or may fail to open.
-    setTimeout(() => document.link ?? head?.socket?.close())
   }
 }

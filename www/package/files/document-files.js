@@ -1,7 +1,7 @@
 // The files of a document: those of whichever node it has. Calls wait for its engine.
 import { call } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
-import { followNode, internalsOf, watchNode } from '../common/source.js'
+import { followNode, internalsOf, nodeOf, watchNode } from '../common/source.js'
 
 /** @import { AnyNode } from '../api/context.js' */
 /** @import { Internals } from '../common/source.js' */
@@ -39,7 +39,10 @@ export const documentFiles = (shared, filesOf) => {
       image.dataset.state = 'loading'
       return followNode(shared, (node) => filesOf(node).show(image, file))
     },
-    uploads: () => (shared.node ? filesOf(shared.node).uploads() : NO_UPLOADS),
+    uploads: () => {
+      const node = nodeOf(shared)
+      return node ? filesOf(node).uploads() : NO_UPLOADS
+    },
     subscribe(callback) {
       if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
       return watchNode(

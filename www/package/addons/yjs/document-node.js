@@ -1,7 +1,7 @@
 // Gives a document of `createShared` the part of a node's interface that a provider uses. A document
 // without a node looks like a node that is still connecting, so the provider needs no further states.
 import { hostOf } from '../../common/host-of.js'
-import { followNode, internalsOf, watchNode } from '../../common/source.js'
+import { followNode, internalsOf, nodeOf, watchNode } from '../../common/source.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Shared } from '../../types/shared.js' */
@@ -30,10 +30,10 @@ const hostFor = (document) => {
   return {
     options: { cluster: name, channel: { ...channel, room }, maxActionBytes },
     get maxMessage() {
-      return hostOf(document.node)?.maxMessage
+      return hostOf(nodeOf(document))?.maxMessage
     },
     get ending() {
-      return hostOf(document.node)?.ending ?? {}
+      return hostOf(nodeOf(document))?.ending ?? {}
     },
     catchUp: () => untilCurrent(document, (node) => hostOf(node)?.catchUp()),
   }
@@ -48,10 +48,10 @@ export const documentNode = (document) => {
     getState: document.getState,
     // Not `get()`, which lags behind the node, for example during a held gesture.
     getProvisionalState() {
-      const { node } = document
+      const node = nodeOf(document)
       return hostOf(node)?.machine.hooks.plain?.(node?.getProvisionalState()) ?? document.getState()
     },
-    status: () => document.node?.status() ?? { ...document.status(), hasState: false },
+    status: () => nodeOf(document)?.status() ?? { ...document.status(), hasState: false },
     get ready() {
       return untilCurrent(document, (node) => node.ready)
     },
@@ -60,7 +60,8 @@ export const documentNode = (document) => {
      * would call `onRejected` for each pending keystroke, where the provider emits one `rejected`.
      * @type {(method: string, args: unknown[], options: object) => Promise<unknown>}
      */
-    perform: (method, args, options) => (document.node ?? document).perform(method, args, options),
+    perform: (method, args, options) =>
+      (nodeOf(document) ?? document).perform(method, args, options),
     /** @param {() => void} listener */
     subscribe: (listener) => watchNode(document, (node) => node.subscribe(listener), listener),
     /** @type {(event: any, listener: () => void) => () => void} */

@@ -183,6 +183,9 @@ export const createHandle = (options, loadEngine) => {
       }
     },
     get node() {
+      // After a login, an app calls `node?.reconnect()`. Without a node, that relies on the token
+      // being requested later.
+      delete document.headStart?.token
       return document.link?.node
     },
     loaded,

@@ -78,6 +78,11 @@ export class SharedDocument {
   /** @type {Promise<void> | undefined} */ #loading
   /** @type {Connect | undefined} */ #connect
   /** @type {DocumentLink | undefined} */ link
+  /**
+   * Set only while the engine is loading.
+   * @type {HeadStart | undefined}
+   */
+  headStart
   /** The result of `formatOf` for the options that the current or last link was opened with. */
   #format = ''
   /**
@@ -233,19 +238,22 @@ export class SharedDocument {
     this.#phase = 'loading'
     this.#error = null
     const connect = await this.#loadEngine(this).catch((error) => this.#fail(error))
+    const { headStart } = this
+    this.headStart = undefined
     this.#phase = 'idle'
-    if (!connect) return
-    this.#connect = connect
-    if (this.#users.size > 0 || this.#early) this.#attempt(() => this.#open())
+    this.#connect = connect ?? this.#connect
+    if (connect && (this.#users.size > 0 || this.#early)) this.#attempt(() => this.#open(headStart))
+    if (!this.link) headStart?.socket?.close()
   }
 
-  #open() {
+  /** @param {HeadStart} [headStart] */
+  #open(headStart) {
     this.buildStaged()
     this.#phase = 'idle'
     if (this.options.room && this.#early?.hasLoggedOut) {
       this.#dropEarly(fail('NOT_SENT', 'the user logged out before Conflux had loaded'))
     }
-    this.link = this.#connect?.(this)
+    this.link = this.#connect?.(this, headStart)
     this.#phase = 'open'
     this.#format = formatOf(this.options)
     const early = this.#early

@@ -4,7 +4,7 @@ import { patternsOf, scopeAt } from '../data/scope.js'
 import { isProduction } from '../../common/development.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
 import { badArgument } from '../../common/options.js'
-import { followNode, internalsOf, isShared, subscribeTo } from '../../common/source.js'
+import { followNode, internalsOf, isShared, nodeOf, subscribeTo } from '../../common/source.js'
 import { carryOver } from '../../addons/text/align.js'
 import { runsFrom } from '../../addons/text/ranges.js'
 import { withHistory } from '../../addons/text/spans.js'
@@ -75,7 +75,7 @@ export class StoreText {
   group() {
     if (!isShared(this.#store)) return this.undo?.group?.()
     // If the engine loads meanwhile, its last step has the edits so far.
-    const first = this.#store.node
+    const first = nodeOf(this.#store)
     return followNode(this.#store, (node) => this.#engine?.group(node !== first))
   }
 
