@@ -50,12 +50,16 @@ export class StoreText {
   }
 
   /** Zustand has `node` and `undo` under `conflux`. */
+  get #node() {
+    return isShared(this.#store) ? nodeOf(this.#store) : this.#controls.node
+  }
+
   get #controls() {
     return this.#store.conflux ?? this.#store
   }
 
   get #engine() {
-    return hostOf(this.#controls.node)?.machine.hooks.texts
+    return hostOf(this.#node)?.machine.hooks.texts
   }
 
   get #state() {
@@ -68,7 +72,7 @@ export class StoreText {
 
   get isReadOnly() {
     const engine = this.#engine
-    if (!engine || progressOf(this.#controls.node).access !== 'read') return false
+    if (!engine || progressOf(this.#node).access !== 'read') return false
     return engine.isSynced(this.#locate()?.ids ?? this.#path.map((step) => step ?? '*'))
   }
 
