@@ -92,6 +92,41 @@ it("counts early edits as pending, and merges them with other users' changes", a
   for (const ids of seen.slice(2)) assert.match(ids, /a,.*mine/)
 })
 
+it('saves edits of items that have moved or have no id, and places typing exactly', async (t) => {
+  const site = await siteWithRoom(t)
+  const put = (changes) => site.server.perform('board', 'put', [changes])
+  await put({ cards: [{ id: 'a' }, { id: 'b' }, { note: 'no id' }], done: [] })
+  await put({ cards: [{ id: 'a' }, { note: 'no id' }], done: [{ id: 'b' }], title: 'The plans' })
+  const loadEngine = site.hold('script')
+  const page = await site.visit(WITH_VIEW)
+  await eventually(page, 'board.status().hasState')
+  await page.evaluate("board.set('done', [{ id: 'b', note: 'new' }])")
+  await page.evaluate("board.set('cards', ([a]) => [a, { note: 'edited' }])")
+  await page.evaluate("board.set('title', 'The big plans')")
+  await put({ title: 'The plans B' })
+  loadEngine()
+  await page.evaluate('board.settled()')
+  const { cards, done, title } = (await site.server.read('board')).state
+  assert.deepEqual(
+    [cards, done, title, await page.evaluate('rejected')],
+    [[{ id: 'a' }, { note: 'edited' }], [{ id: 'b', note: 'new' }], 'The big plans B', []],
+  )
+})
+
+it('stays when an edit fails before the node has a state, without that edit', async (t) => {
+  const site = await siteWithRoom(t)
+  await site.context.routeWebSocket(/\/ws/, () => {})
+  const page = await site.visit(WITH_VIEW)
+  await eventually(page, 'board.node && board.status().hasState')
+  await page.evaluate("board.set({ tab: 'open' })")
+  await page.evaluate("board.set('cards', (all) => [...all, { id: 'big', text: 'x'.repeat(1e7) }])")
+  await eventually(page, 'rejected.length > 0')
+  assert.deepEqual(
+    await page.evaluate('[seen, rejected, board.status().hasState, board.get().tab]'),
+    [['', 'a,b', 'a,b,big', 'a,b'], ['TOO_LARGE'], true, 'open'],
+  )
+})
+
 it('stays when another component opens the same document', async (t) => {
   const { page } = await showView(t)
   await page.evaluate('(second = createShared(options)).status()')

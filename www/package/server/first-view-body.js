@@ -12,7 +12,8 @@ const MAX_JSON = 1_000_000
 const MAX_GZIPPED = 50_000
 
 /**
- * Returns the gzipped token, a line break and `{ index, epoch, state }`. Returns nothing if the
+ * Returns the gzipped token, a line break and `{ index, epoch, state }`. The state has its
+ * bookkeeping, without which an edit would not find an item that has moved. Returns nothing if the
  * room does not exist, is no document, has another version, is large or slow, or if anything fails.
  *
  * Compressing a secret with users' text reveals nothing here, because other origins cannot cause
@@ -37,8 +38,7 @@ export const firstViewBody = async (fetch, { token, room, version }) => {
     // See document-parts.js.
     const isDocument = state?.[META]?.merge?.rules?.doc === META && isPlain(state.doc)
     if (!isDocument || stored !== version) return undefined
-    const view = JSON.stringify({ index, epoch, state: state.doc })
-    const body = await promisify(gzip)(`${token}\n${view}`)
+    const body = await promisify(gzip)(`${token}\n${JSON.stringify({ index, epoch, state })}`)
     return body.length <= MAX_GZIPPED ? body : undefined
   } catch {
     // The socket runs into the same problem, and reports it.

@@ -112,6 +112,11 @@ export class Connection {
    * @type {Freshness | undefined}
    */
   #held
+  /**
+   * A committed state that is newer than the node's: see `startFrom`. The host unsets it.
+   * @type {Slices | undefined}
+   */
+  standIn
 
   /**
    * @param {Model} model
@@ -252,6 +257,23 @@ export class Connection {
     }
   }
 
+  /**
+   * Bases the store's edits on this state, as on a cached copy, and pauses the store's updates. The
+   * node never gets it, so `take` returns it without the pending work.
+   * @param {Slices} state
+   */
+  startFrom(state) {
+    this.flush()
+    this.standIn = state
+    for (const { name } of this.model.parts) this.#paths.first.choose(name, state, undefined)
+    this.#paths.writer.show?.(withDefaults(state, this.model.defaults), {})
+  }
+
+  /** Whether the node has got all of the store's changes. */
+  get isIdle() {
+    return !this.hasUnsent && this.#outbox.isEmpty
+  }
+
   gesture() {
     return this.#paths.gesture()
   }
@@ -302,7 +324,7 @@ export class Connection {
   #compare(shown) {
     const node = this.closed ? undefined : this.node
     if (this.#isPreloaded || !(node || this.closed)) return [shown]
-    const stored = node && repairRoot(this.model, provisionalOf(node))[0]
+    const stored = node && (this.standIn ?? repairRoot(this.model, provisionalOf(node))[0])
     const state = stored && withDefaults(stored, this.model.defaults)
     if (state && !this.#unshared.allows(state, shown, this.#hasState)) return [shown]
     const values = this.model.parts
@@ -357,7 +379,7 @@ export class Connection {
     this.#session?.scheduler.reset()
     // The node does not have the outbox's queued actions yet, so an update would briefly remove
     // them from the store.
-    if (this.closed || this.#held || !this.#outbox.isEmpty) return
+    if (this.closed || this.#held || this.standIn || !this.#outbox.isEmpty) return
     const shown = this.#converter.toJson(this.#host.read())
     this.#isPreloaded &&= !isEqual(pick(shown, this.model.keys), this.model.initial)
     const [values, state] = this.#compare(shown)
@@ -540,7 +562,7 @@ export class Connection {
   }
 
   get #committed() {
-    return /** @type {Slices | undefined} */ (hostOf(this.node)?.announced)
+    return this.standIn ?? /** @type {Slices | undefined} */ (hostOf(this.node)?.announced)
   }
 
   #status() {

@@ -33,6 +33,7 @@ import { sizeOfWrite } from './write-size.js'
 /** @import { UnsavedWork } from '../merge/unsaved-work.js' */
 /** @import { StoreOptions } from '../node/node-options.js' */
 /** @import { Write } from './mutation-writer.js' */
+/** @import { ShownView } from './shown-view.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 /** @typedef {'dropped' | 'unconfirmed' | 'estimated'} Handback */
 /**
@@ -277,10 +278,24 @@ export class DocumentLink {
     this.#isRefreshing = false
   }
 
+  /** Bases all further edits on the first view, if the page has fetched one. */
+  startFromView() {
+    const base = this.#document.firstView?.base
+    if (base && !this.#connection.standIn) this.#connection.startFrom(base.state)
+  }
+
   /** Shows the node's state if that is due. It may equal the view, so no comparison would. */
   #endFirstView() {
     const view = this.#document.firstView
-    if (view && this.handover.isDue(view)) this.#show(!this.#isRefreshing)
+    if (view && (this.handover.isDue(view) || this.#canReset(view))) this.#show(!this.#isRefreshing)
+  }
+
+  /**
+   * Whether a fetched view shows work that was taken back, and no other.
+   * @param {ShownView} view
+   */
+  #canReset({ isIncomplete, index, base }) {
+    return isIncomplete && index === base?.index && this.#connection.isIdle && !this.#pending
   }
 
   /** A first view cannot take work back, as an undo or a failed perform does. */
@@ -324,6 +339,7 @@ export class DocumentLink {
   }
 
   #updatePending = () => {
+    if (this.#connection.standIn) this.#endFirstView()
     if (this.#pending !== this.#shownPending) this.#document.notify()
   }
 
@@ -421,8 +437,13 @@ export class DocumentLink {
   #show(isRemote) {
     const [document, connection] = [this.#document, this.#connection]
     if (connection.closed || connection.isHeld) return
-    if (document.placeholder && !this.node?.status().hasState) return
     const view = document.firstView
+    if (view && connection.standIn && !this.handover.isDue(view)) {
+      if (!this.#canReset(view)) return
+      view.isIncomplete = false
+      return document.show(() => connection.take().doc)
+    }
+    if (document.placeholder && !this.node?.status().hasState) return
     // Until a first view ends, the node provides only the keys that the server has not rendered.
     const stays = view && !this.handover.isDue(view)
     if (!stays) this.#endPlaceholder()
@@ -441,7 +462,7 @@ export class DocumentLink {
 
   #endPlaceholder() {
     if (this.#document.firstView) this.handover.isDone = true
-    this.#document.placeholder = undefined
+    this.#document.placeholder = this.#connection.standIn = undefined
   }
 
   /**
@@ -473,7 +494,10 @@ export class DocumentLink {
     if (error.code !== 'REJECTED') error.message = withAppPaths(error.message)
     if (error.code === 'SYNC_CONFLICT' && dropped?.some(({ path }) => this.#isInDefault(path)))
       error.message += `. ${DIFFERENT_DEFAULTS}`
-    this.showOwnState()
+    this.#missInFirstView()
+    // A node that has not caught up has nothing better than a fetched view.
+    if (this.#connection.standIn) this.#endFirstView()
+    else this.showOwnState()
     this.#document.reject(error, {
       ...change,
       dropped: dropped?.map(withAppPath),

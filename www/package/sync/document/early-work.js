@@ -8,8 +8,8 @@ import { defaultsOf, withDefaults } from '../data/defaults.js'
 /** @import { Call, DocumentLink } from './document-link.js' */
 /** @import { Form } from './form-saves.js' */
 /**
- * @typedef {{ base: Slices, values: Slices, calls: Call[] }} Group New values, the state that they
- *   replace, and the performs that follow them.
+ * @typedef {{ base: Slices, values: Slices, calls: Call[], isOnView: boolean }} Group New values,
+ *   the state that they replace, and the performs that follow them.
  */
 
 export class EarlyWork {
@@ -37,9 +37,9 @@ export class EarlyWork {
     return this.#logouts !== jobs().logouts
   }
 
-  /** @type {(base?: Slices) => Group} */
-  #startGroup(base = this.state) {
-    const group = { base, values: {}, calls: [] }
+  /** @type {(shown?: Slices) => Group} */
+  #startGroup(shown) {
+    const group = { base: shown ?? this.state, values: {}, calls: [], isOnView: Boolean(shown) }
     this.#groups.push(group)
     return group
   }
@@ -78,7 +78,8 @@ export class EarlyWork {
 
   /** @type {(link: DocumentLink, defaults: Defaults) => void} */
   send(link, defaults) {
-    for (const { base, values, calls } of this.#groups) {
+    for (const { base, values, calls, isOnView } of this.#groups) {
+      if (isOnView) link.startFromView()
       const before = withDefaults(base, defaults)
       link.edit(before, withDefaults({ ...before, ...values }, defaults))
       link.flush()

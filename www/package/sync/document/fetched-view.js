@@ -55,11 +55,13 @@ const watchAccess = (document, view) => {
 export const showFirstView = (document, json, head) => {
   if (head.login !== loginStamp() || !document.isWaitingForState) return
   const { index, epoch, state } = JSON.parse(json)
-  const values = toShown(document, state)
+  const values = toShown(document, state.doc)
   if (!values) return
   const view = new ShownView(document)
-  view.stored = { ...document.initial, ...pick(values, Object.keys(state)) }
+  view.stored = { ...document.initial, ...pick(values, Object.keys(state.doc)) }
+  view.base = { state, index }
   view.add(values, index)
   head.epoch = epoch
+  document.link?.startFromView()
   watchAccess(document, view)
 }

@@ -260,6 +260,7 @@ export class SharedDocument {
     this.#early = undefined
     if (this.#held) this.link?.hold()
     if (this.link) early?.send(this.link, this.defaults)
+    this.link?.startFromView()
     if (this.#earlyPresence) call(this.presence.set, this.#earlyPresence)
     this.#earlyPresence = undefined
   }

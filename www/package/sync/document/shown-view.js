@@ -18,6 +18,11 @@ export class ShownView {
    * @type {Slices | undefined}
    */
   stored
+  /**
+   * The same as a node has it, with the keys of its items and the histories of its texts.
+   * @type {{ state: Slices, index: number } | undefined}
+   */
+  base
   /** The user has edited the view, or has called a method. */
   isEdited = false
   /** The page has done something that the view does not show. */
