@@ -127,6 +127,18 @@ it('stays when an edit fails before the node has a state, without that edit', as
   )
 })
 
+it('keeps an early save of a form if a drag is canceled after the engine has loaded', async (t) => {
+  const { site, page, loadEngine } = await showView(t)
+  await page.evaluate(async () => {
+    const { saveChanges } = await import('/conflux-wasm/shared.js')
+    saveChanges(window.board, 'title', { from: 'The plan', to: 'The new plan' })
+    window.drag = window.board.gesture({ hold: true })
+  })
+  loadEngine()
+  await page.evaluate('board.ready().then(() => drag.cancel()).then(board.settled)')
+  assert.equal((await site.server.read('board')).state.title, 'The new plan')
+})
+
 it('stays when another component opens the same document', async (t) => {
   const { page } = await showView(t)
   await page.evaluate('(second = createShared(options)).status()')

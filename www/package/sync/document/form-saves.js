@@ -117,7 +117,8 @@ export class FormSaves {
       const found = (history.found = findValue(state, history.path, this.#scope, previous))
       return !found || found.value === previous?.value || !shows(found.value, history.from)
     })
-    if (this.waiting.length === 0) return
+    // Canceling a gesture must not discard a save that has waited from before it.
+    if (this.waiting.length === 0 || this.#connection.isHeld) return
     for (const form of this.waiting.splice(0)) this.save(form)
     this.#document.notify()
   }
