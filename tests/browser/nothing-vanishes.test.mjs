@@ -9,6 +9,7 @@ import { startServer } from '../checker/server.mjs'
 import { OFFLINE_USERS, USERS } from '../checker/steps.mjs'
 import { packageDir } from '../node/support.mjs'
 import { bundlePage } from './bundle-page.mjs'
+import { createGate } from './first-visit.mjs'
 import { serve } from './static.mjs'
 import { VISIBLE, crash, launch } from './support.mjs'
 
@@ -26,9 +27,20 @@ const flushStorage = async () => {
   }
 }
 
-const openDevice = async (origin, device) => {
+const ENGINE_FILES = { script: '**/sharedengine.js', wasm: '**/*.wasm' }
+
+/** Waits until a page shows the first view, if its token has come with one. */
+const showsView = async (page, token) => {
+  if ((await (await token).text()).includes('\n')) await page.evaluate('user.shows()')
+}
+
+const openDevice = async (origin, device, visit) => {
   const context = await browser.newContext(VISIBLE)
-  const offline = OFFLINE_USERS.includes(device.name) ? device.name : undefined
+  const offline = visit?.offline || OFFLINE_USERS.includes(device.name) ? device.name : undefined
+  const firstView = visit && true
+  let gate = visit && createGate()
+  if (visit)
+    await context.route(ENGINE_FILES[visit.holds], async (route) => route.continue(await gate))
   /** A tab that has left the app is used again, which is faster than a new one. */
   const idleTabs = []
   const reports = new Map()
@@ -42,10 +54,11 @@ const openDevice = async (origin, device) => {
     const call = (name) => (argument) =>
       page.evaluate(([name, argument]) => user[name](argument), [name, argument])
     reports.set(page, report)
-    const query = encodeURIComponent(JSON.stringify({ ...device, offline, releases }))
+    const query = encodeURIComponent(JSON.stringify({ ...device, offline, firstView, releases }))
+    const token = gate && page.waitForResponse(/\/token\?/)
     await page.goto(`${origin}/?${query}`)
-    await call('loaded')()
-    const names = ['ready', 'view', 'take', 'save', 'expire', 'catchUp']
+    await (gate ? showsView(page, token) : call('loaded')())
+    const names = ['loaded', 'ready', 'view', 'take', 'save', 'expire', 'catchUp']
     return {
       ...Object.fromEntries(names.map((name) => [name, call(name)])),
       mayClose: () => true,
@@ -53,7 +66,7 @@ const openDevice = async (origin, device) => {
       crash: () => page.evaluate(flushStorage).then(() => crash(page)),
     }
   }
-  return { open, close: () => context.close() }
+  return { open, letLoad: () => (gate = void gate.open()), close: () => context.close() }
 }
 
 const startWorld = async (t) => {
@@ -66,11 +79,15 @@ const startWorld = async (t) => {
     '/checker.js': await bundlePage(file, options),
   })
   const server = await startServer(t, [origin])
-  return { server, openDevice: (device) => openDevice(origin, device) }
+  return { server, openDevice: (device, visit) => openDevice(origin, device, visit) }
 }
 
 it('what users write is saved or handed back, also through reloads, crashes and releases', async (t) => {
   await checkSeeds(t, await startWorld(t), { turns: 20 })
+})
+
+it('the same with first visitors, who edit before the engine has loaded and never jump back', async (t) => {
+  await checkSeeds(t, await startWorld(t), { turns: 9, visitors: true })
 })
 
 it('an old page with `offline` that reconnects first leaves its edits for the next page to convert', async (t) => {

@@ -4,11 +4,12 @@
 // A run has `commits`, the room's saved states in order, and `events`, each of one `user` and `tab`:
 // - `edit`: a step, with the marks that it `added` and `removed`, and the page `before` and `after`.
 //   It has the page's `version` and `isInBrowser`. `isStored` says that the page had `offline`, and
-//   was not outdated.
+//   was not outdated. `stage` says how far a page with a first view had loaded.
 // - `undo`: the same for an undo or redo, as the page showed it.
 // - `rejected`: a call of `onRejected`, with the `marks` that it handed back or `estimated`. It has
 //   called the `unsaved` ones certainly not saved.
 // - `misshapen`: a `state` that a page or the room had, and that does not fit its `version`.
+// - `revoked`: the user's role is about to change.
 // - `uncaught`: an exception in a browser's page, with its `stack`.
 import { isDeepStrictEqual } from 'node:util'
 import { format, placesOf } from './board.mjs'
@@ -21,6 +22,7 @@ import {
   unconverted,
 } from './releases.mjs'
 import { TABS } from './steps.mjs'
+import { jumpedBack, uncounted } from './visitors.mjs'
 
 /** Each disappearance of a mark. `chain` is the mark, and the items around it that went with it. */
 const findRemovals = (commits) =>
@@ -168,6 +170,8 @@ const CHECKS = {
   unchecked,
   savedAndDropped,
   storedAndDropped,
+  jumpedBack,
+  uncounted,
   unconverted,
 }
 

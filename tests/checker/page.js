@@ -13,9 +13,9 @@ const createField = (board, path) => {
   return Object.assign(field, { paste, unbind: bindText(field, board, path) })
 }
 
-const { name, room, url, releases, offline } = JSON.parse(
+const { name, room, url, releases, offline, firstView } = JSON.parse(
   decodeURIComponent(location.search.slice(1)),
 )
-const options = { room, offline, channel: { url, headers: { 'x-user': name } } }
+const options = { room, offline, firstView, channel: { url, headers: { 'x-user': name } } }
 const { report } = globalThis
 globalThis.user = createUser({ library, createField, releases, options, report })

@@ -18,7 +18,8 @@ const inTime = (promise) => {
 /**
  * `openDevice({ name, room, url })` resolves with a user's device, which has `close` and
  * `open(releases, report)`. That resolves with a page: the functions of user.mjs, `mayClose`, and in
- * a browser `crash`. `source(viewOf)` yields the steps.
+ * a browser `crash`. `source(viewOf)` yields the steps. A visitor's device also gets the step `visit`,
+ * and holds the engine back until its `letLoad` is called.
  *
  * After each step, all users who can reach the server save and catch up, unless the step has `hurry`.
  * So the links decide what is concurrent, and a replay mostly does the same again.
@@ -37,22 +38,37 @@ export const play = async ({ server, openDevice }, source) => {
     tabs.set(tab, { ...(await device.open(releases, report)), releases })
   }
 
-  const join = async (name) => {
+  const join = async (name, visit) => {
     const connection = await startConnection({ after: (it) => cleanups.push(it) }, server.site)
-    const device = await openDevice({ name, room, url: `${connection.origin}/conflux` })
+    const device = await openDevice({ name, room, url: `${connection.origin}/conflux` }, visit)
     cleanups.push(device.close)
     /** `tabs` has each tab that was ever open, with its page if it still is. */
-    const user = { name, device, connection, link: 'up', tabs: new Map() }
+    const user = {
+      name,
+      device,
+      connection,
+      link: 'up',
+      tabs: new Map(),
+      isLoading: Boolean(visit),
+    }
     users.set(name, user)
+    if (visit) connection.set((user.link = visit.link))
     await open(user, 1)
-    await user.tabs.get(1).ready()
+    if (!visit) await user.tabs.get(1).ready()
+  }
+
+  const load = async (user) => {
+    if (!user.isLoading) return
+    user.isLoading = false
+    user.device.letLoad()
+    await user.tabs.get(1).loaded()
   }
 
   const isCurrent = (page) => page?.releases === server.releases()
 
   const settle = async () => {
     const isOnline = ({ name, link }) => link === 'up' && server.roleOf(room, name) !== 'none'
-    const online = [...users.values()].filter(isOnline)
+    const online = [...users.values()].filter((user) => isOnline(user) && !user.isLoading)
     const pages = online.flatMap(({ tabs }) => [...tabs.values()].filter(Boolean))
     await Promise.all(pages.map((page) => (isCurrent(page) ? page.save() : page.expire())))
     await Promise.all(pages.filter(isCurrent).map((page) => page.catchUp()))
@@ -60,7 +76,8 @@ export const play = async ({ server, openDevice }, source) => {
 
   const leave = async (user, tab, how) => {
     const page = user.tabs.get(tab)
-    if (page && !(await page.mayClose())) return
+    // Without an engine, a page has nowhere to keep its edits.
+    if (user.isLoading || (page && !(await page.mayClose()))) return
     await page?.[how === 'crash' ? 'crash' : 'close']()
     user.tabs.set(tab, undefined)
     if (how !== 'close') await open(user, tab)
@@ -71,10 +88,19 @@ export const play = async ({ server, openDevice }, source) => {
     await server.release(changes, by)
   }
 
+  const setRole = ({ user, to }) => {
+    run.events.push({ is: 'revoked', user })
+    return server.setRole(room, user, to)
+  }
+
   const take = async (step) => {
     const [user, tab] = [users.get(step.user), step.tab ?? 1]
-    if (step.do === 'link') user.connection.set((user.link = step.to))
-    else if (step.do === 'role') await server.setRole(room, step.user, step.to)
+    if (step.do === 'visit') await join(step.user, step)
+    // Shrinking may have left out this user's visit.
+    else if (step.user && !user) return
+    else if (step.do === 'load') await load(user)
+    else if (step.do === 'link') user.connection.set((user.link = step.to))
+    else if (step.do === 'role') await setRole(step)
     else if (step.do === 'kill') await server.restart()
     else if (step.do === 'release') await release(step)
     else if (['reload', 'crash', 'close'].includes(step.do)) await leave(user, tab, step.do)
@@ -84,8 +110,9 @@ export const play = async ({ server, openDevice }, source) => {
 
   /** Everybody comes back, one after the other, and opens the latest version in each tab. */
   const finish = async () => {
-    for (const user of USERS) {
+    for (const user of new Set([...USERS, ...users.keys()])) {
       const { tabs } = users.get(user)
+      await load(users.get(user))
       for (const tab of tabs.keys()) await take({ user, tab, do: 'drop', hurry: true })
       if (server.roleOf(room, user) === 'none') await take({ user, do: 'role', to: 'write' })
       await take({ user, do: 'link', to: 'up' })
@@ -99,7 +126,7 @@ export const play = async ({ server, openDevice }, source) => {
 
   try {
     await inTime(server.reset())
-    await inTime(Promise.all(USERS.map(join)))
+    await inTime(Promise.all(USERS.map((name) => join(name))))
     for await (const step of source(({ user, tab = 1 }) => users.get(user).tabs.get(tab)?.view())) {
       run.steps.push(step)
       await inTime(take(step))

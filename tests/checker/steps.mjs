@@ -38,8 +38,9 @@ const FEATURES = {
  * has no view.
  * @param {number} seed
  * @param {string[]} without Features to leave out.
+ * @param {boolean} [hasVisitors] Every third turn is a first visit.
  */
-export const createSteps = (seed, without) => {
+export const createSteps = (seed, without, hasVisitors) => {
   // Consecutive seeds would otherwise begin with similar numbers.
   const random = generator(Math.imul(seed, 0x9e3779b1))
   const pick = (list) => list[random(list.length)]
@@ -221,7 +222,40 @@ export const createSteps = (seed, without) => {
     for (const name of away) yield setLink(name, 'up')
   }
 
+  let visitors = 0
+  /** A new browser edits its first view: without an engine, and then mostly without a connection. */
+  async function* visit(viewOf) {
+    const page = { user: `visitor${++visitors}` }
+    const { user } = page
+    let cardId
+    const editsOfCard = (view) => edits(view, (cardId ??= pick(cardsOf(view.shown))?.id))
+    const own = (view) => [...edits(view), ...reversals(view), ...others(user, view)]
+    async function* rival() {
+      const other = rivalOf(user)
+      if ((await viewOf(other))?.status.outdated) yield { ...other, do: 'reload' }
+      yield* turn(other, viewOf, (view) => [...editsOfCard(view), ...reversals(view)])
+    }
+    const work = () =>
+      choose([
+        [6, () => turn(page, viewOf, editsOfCard)],
+        [6, () => turn(page, viewOf, own)],
+        [6, rival],
+        [has('hold') && 1, () => [{ ...page, do: 'hold' }]],
+        [has('form') && 2, () => form(page, viewOf)],
+        [mayRelease() && 1, () => [release()]],
+      ])
+    const link = (links[user] = pick(['up', ...OUTAGES]))
+    yield { user, do: 'visit', link, holds: pick(['script', 'wasm']), offline: random(2) === 0 }
+    for (let turns = 1 + random(6); turns > 0; turns--) yield* work()
+    yield { user, do: 'load', ...(sometimes('hurry', 2) && { hurry: true }) }
+    for (let turns = random(5); turns > 0; turns--) yield* work()
+    yield setLink(user, 'up')
+    for (let turns = random(3); turns > 0; turns--) yield* work()
+  }
+
+  let turns = 0
   return (viewOf) => {
+    if (hasVisitors && ++turns % 3 === 0) return visit(viewOf)
     const page = pageOf(pick(USERS))
     if (mayRelease() && sometimes('link', 9))
       return trip(pick([...USERS, ...OFFLINE_USERS]), viewOf)

@@ -3,6 +3,7 @@
 import { appAfter, marksIn } from './app.mjs'
 import { edited, findCard, placesOf } from './board.mjs'
 import { skipSecond } from './clock.mjs'
+import { watchVisitor } from './visitors.mjs'
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
 const marksOf = (state) => placesOf(state).map(([mark]) => mark)
@@ -48,10 +49,13 @@ export const createUser = ({ library, createField, releases, options, report }) 
     const state = [board.getState(), board.get()].find((it) => !app.hasShape(it))
     if (state) report({ is: 'misshapen', version, state })
   })
+  const visitor = options.firstView ? watchVisitor(board, app, report) : undefined
+  const stage = () => (board.node?.status().hasState ? 'live' : board.node ? 'connecting' : 'view')
   const reportWork = (event) =>
     report({
       ...event,
       version,
+      stage: visitor && stage(),
       isInBrowser: 'document' in globalThis,
       isStored: Boolean(options.offline) && !board.status().outdated,
     })
@@ -76,12 +80,19 @@ export const createUser = ({ library, createField, releases, options, report }) 
     const event = { is: 'edit', step, ...difference(before, after) }
     if (hold && step.by !== 'method') hold.edits.push(event)
     else reportWork(event)
-    if (step.by === 'method') board.perform(app.method, [step])
-    else if (step.by === 'field') typeInField(step)
-    else board.set(app.write(after))
+    if (hold) visitor?.expect([...event.added, ...event.removed])
+    const make = () => {
+      if (step.by === 'method') board.perform(app.method, [step])
+      else if (step.by === 'field') typeInField(step)
+      else board.set(app.write(after))
+    }
+    if (visitor && !hold && event.added.length + event.removed.length > 0) visitor.count(step, make)
+    else make()
   }
 
   const openForm = ({ card }) => {
+    // The page does not show that save yet, so a new form would count as the same one.
+    if (form?.isWaiting && !board.node) return
     const column = new Map(placesOf(shown())).get(card)
     const opened = board.status().hasState && findCard(shown(), card)
     form = opened && { column, opened, text: opened.text }
@@ -95,10 +106,16 @@ export const createUser = ({ library, createField, releases, options, report }) 
     const { path, value: from } = app.formOf(column, opened)
     const to = app.formOf(column, { ...opened, text: form.text }).value
     const before = shown()
-    for (let i = 0; i < step.times; i++) library.saveChanges(board, path, { from, to })
+    const save = () => library.saveChanges(board, path, { from, to })
+    for (let i = 0; i < step.times; i++) visitor ? visitor.count(step, save) : save()
     // The user meant only this change, whatever the page has made of it.
     const { removed, after } = difference(before, shown())
-    const erased = removed.filter((mark) => text.slice(at, at + erase).includes(mark))
+    // A save waits for the engine, like a method.
+    const isWaiting = !board.node
+    if (isWaiting) form.isWaiting = true
+    const meant = [...text.slice(at, at + erase)]
+    const erased = isWaiting ? meant : meant.filter((mark) => removed.includes(mark))
+    if (isWaiting) step = { ...step, by: 'method' }
     reportWork({ is: 'edit', step, added: [...step.text], removed: erased, before, after })
   }
 
@@ -137,9 +154,9 @@ export const createUser = ({ library, createField, releases, options, report }) 
     return result
   }
 
-  const outdated = () =>
+  const when = (test) =>
     new Promise((resolve) => {
-      const look = () => board.status().outdated && resolve()
+      const look = () => test(board.status()) && resolve()
       board.subscribe(look)
       look()
     })
@@ -147,6 +164,7 @@ export const createUser = ({ library, createField, releases, options, report }) 
   return {
     loaded: async () => void (await board.loaded()),
     ready: () => board.ready(),
+    shows: () => when(({ hasState }) => hasState),
     view: () => ({
       shown: shown(),
       saved: app.read(board.getState()),
@@ -161,7 +179,7 @@ export const createUser = ({ library, createField, releases, options, report }) 
     save: () => online(board.settled),
     /** Resolves when the page knows of a newer version, and has told the user what is not saved. */
     async expire() {
-      await online(outdated)
+      await online(() => when(({ outdated }) => outdated))
       await board.settled()
     },
     async catchUp() {
