@@ -58,7 +58,7 @@ const PAGE = `
 
 /**
  * `site.user` is what `authorize` returns. `site.hold(name)` holds back the engine's `script`, the
- * `wasm` file or the `token`, and returns a function that releases it.
+ * `wasm` file or the `token`, and returns a function that releases it. `/app.js` is `site.app`.
  */
 export const startSite = async (t, browser, options) => {
   const gates = {}
@@ -88,6 +88,7 @@ export const startSite = async (t, browser, options) => {
     .get('/conflux-wasm/conflux_bg.wasm', async (_, __, next) => next(await gates.wasm))
     .use('/conflux-wasm', express.static(packageDir))
     .get('/page.js', (_, response) => response.type('js').send(PAGE))
+    .get('/app.js', (_, response) => response.type('js').send(site.app))
     .get('/', (_, response) => response.send('<!doctype html><body>'))
     .listen(0, '127.0.0.1')
   server.attach(web)
