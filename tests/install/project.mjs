@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { promisify, stripVTControlCharacters } from 'node:util'
+import { holdWasm } from '../browser/hold-wasm.mjs'
 import { openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
 import { eventually } from '../relay/support.mjs'
@@ -68,6 +69,33 @@ export const sharesTodos = async (browser, address, share) => {
 export const addTodo = async (page, text) => {
   await page.fill('form input', text)
   await page.press('form input', 'Enter')
+}
+
+/**
+ * In the template with a document and a server: a first visitor sees the list and edits it while the
+ * `.wasm` file is held back.
+ */
+export const showsFirstView = async (browser, address) => {
+  const author = await browser.newContext()
+  const visitor = await browser.newContext({ viewport: { width: 390, height: 700 } })
+  const one = await openPage(author, address)
+  await addTodo(one, 'bread')
+  // Another browser has it only once it is saved.
+  const witness = await browser.newContext()
+  await (await openPage(witness, address)).waitForSelector('main li:has-text("bread")')
+  const loadEngine = await holdWasm(visitor)
+  const two = await openPage(visitor, address)
+  await two.click('label:has-text("bread")')
+  await two.waitForSelector('main li :checked')
+  await addTodo(two, 'jam')
+  await two.waitForSelector('.waiting')
+  await shot(two, 'template-first-view')
+  loadEngine()
+  await one.waitForSelector('main li :checked')
+  await two.waitForSelector('body:not(.waiting)')
+  for (const text of ['bread', 'jam']) await one.click(`[aria-label="Remove ${text}"]`)
+  await two.waitForSelector('main li', { state: 'detached' })
+  for (const context of [author, witness, visitor]) await context.close()
 }
 
 /** The message with which a page rejects what this function does. */

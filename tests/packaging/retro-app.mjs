@@ -3,7 +3,8 @@ import assert from 'node:assert/strict'
 import { cpSync, mkdtempSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { after } from 'node:test'
-import { launch, openPage } from '../browser/support.mjs'
+import { holdWasm } from '../browser/hold-wasm.mjs'
+import { launch, openContext, openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
 import { run, start } from '../relay/support.mjs'
 import { EXAMPLE } from './tutorial-steps.mjs'
@@ -42,6 +43,13 @@ export const openDevice = async (t, address, options) => {
   const context = await browser.newContext({ viewport: { width: 1160, height: 620 }, ...options })
   t.after(() => context.close())
   return openPage(context, address)
+}
+
+/** The same, but the page's engine waits until the test calls `page.loadEngine()`. */
+export const openFirstView = async (t, address) => {
+  const context = await openContext(t, browser)
+  const loadEngine = await holdWasm(context)
+  return Object.assign(await openPage(context, address), { loadEngine })
 }
 
 export const logIn = async (page, user, password = 'demo') => {

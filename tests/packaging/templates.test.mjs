@@ -15,6 +15,7 @@ import {
   npm,
   serving,
   sharesTodos,
+  showsFirstView,
 } from '../install/project.mjs'
 
 const browser = await launch()
@@ -80,6 +81,9 @@ it('the template for devices starts its server, serves no private files, and pas
 it('the template with a document for devices passes its test, and works in production', async () => {
   const options = { ...create('react', 'devices', '--document'), env: await installRelay() }
   for (const script of ['check', 'test', 'build']) await npm(['run', script], options)
-  await serving('start', options, (address) => sharesTodos(browser, address, 'devices'))
+  await serving('start', options, async (address) => {
+    await sharesTodos(browser, address, 'devices')
+    await showsFirstView(browser, address)
+  })
   await serving('dev', options, (address) => followsRules(browser, address, options.cwd))
 })

@@ -14,6 +14,7 @@ import {
   isRejected,
   logIn,
   openDevice,
+  openFirstView,
   vote,
 } from './retro-app.mjs'
 import { EXAMPLE, steps } from './tutorial-steps.mjs'
@@ -84,6 +85,14 @@ step(3, async (t, open) => {
   assert.match(id, /^[\da-f-]{36}$/)
   assert.notEqual(await userOf(ben), id)
   assert.equal(await userOf(await openPage(ann.context(), ann.url())), id)
+
+  const visitor = await openFirstView(t, ann.url())
+  await hasCards(visitor, 'Went well', CARDS)
+  await addCard(visitor, 'Actions', 'Early')
+  visitor.loadEngine()
+  await hasCards(ann, 'Actions', ['Early'])
+  await ann.click('[aria-label=Actions] >> text=Delete')
+  await hasCards(visitor, 'Actions', [])
 })
 
 step(4, async (t, open) => {
@@ -174,6 +183,12 @@ it(`9. ${steps[8].title}`, async (t) => {
   await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
   await page.click('text=Start voting')
   await vote(page, 1)
+
+  const visitor = await openFirstView(t, address)
+  await visitor.context().addCookies(await page.context().cookies())
+  await visitor.reload()
+  await hasCards(visitor, 'Went well', ['Pairing', 'Demos', 'Lunch'])
+  await visitor.waitForSelector('li button:disabled:text-is("Vote")')
 })
 
 it('no `.env` file or build mode gives the production server a development secret', async (t) => {

@@ -7,7 +7,11 @@ export function Vote({ id }: { id: string }) {
   const ballot = useView<string[]>(board, ({ ballots }, { sub }) => ballots[sub])
   if (!timer) return totals[id] ? <output>★ {totals[id]}</output> : null
   return (
-    <button aria-pressed={ballot?.includes(id)} onClick={() => board.perform('vote', [id])}>
+    <button
+      disabled={!ballot}
+      aria-pressed={ballot?.includes(id) ?? false}
+      onClick={() => board.perform('vote', [id])}
+    >
       Vote
     </button>
   )

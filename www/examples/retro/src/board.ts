@@ -6,6 +6,7 @@ import { offerCopy } from './unsaved'
 
 export const board = createShared({
   room: 'retro',
+  firstView: true,
   initial,
   merge: { 'columns.*.*.text': { kind: 'text' } },
   methods,

@@ -5,8 +5,16 @@ import { rules } from './rules'
 export const board = createShared({
   // Pages in the same room share one document. src/server.ts decides who may enter.
   room: '__NAME__',
+  // A new visitor sees the stored list while Conflux is still loading.
+  firstView: true,
   ...rules,
   onRejected: (error) => alert(error.message),
+})
+
+// A method's result appears only once Conflux has loaded, so the page says that it is on its way.
+board.subscribe(() => {
+  const { pending, connected } = board.status()
+  document.body.classList.toggle('waiting', pending > 0 && !connected)
 })
 
 // Alt+Shift+D opens the devtools, which can also start over with the initial state.
