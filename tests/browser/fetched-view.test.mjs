@@ -139,6 +139,19 @@ it('keeps an early save of a form if a drag is canceled after the engine has loa
   assert.equal((await site.server.read('board')).state.title, 'The new plan')
 })
 
+it('merges each early save of a form on its own', async (t) => {
+  const { site, page, loadEngine } = await showView(t)
+  await page.evaluate(async () => {
+    const { saveChanges } = await import('/conflux-wasm/shared.js')
+    for (const to of ['The pla', 'The pila'])
+      saveChanges(window.board, 'title', { from: 'The plan', to })
+  })
+  await site.server.perform('board', 'put', [{ title: 'The Xplan' }])
+  loadEngine()
+  await page.evaluate('board.settled()')
+  assert.equal((await site.server.read('board')).state.title, 'The Xpila')
+})
+
 it('stays when another component opens the same document', async (t) => {
   const { page } = await showView(t)
   await page.evaluate('(second = createShared(options)).status()')

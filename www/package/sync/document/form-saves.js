@@ -119,7 +119,11 @@ export class FormSaves {
     })
     // Canceling a gesture must not discard a save that has waited from before it.
     if (this.waiting.length === 0 || this.#connection.isHeld) return
-    for (const form of this.waiting.splice(0)) this.save(form)
+    for (const form of this.waiting.splice(0)) {
+      this.save(form)
+      // Two saves in one change would count as a replacement of the word that both have edited.
+      this.#connection.flush()
+    }
     this.#document.notify()
   }
 
