@@ -258,20 +258,14 @@ export class Connection {
   }
 
   /**
-   * Bases the store's edits on this state, as on a cached copy, and pauses the store's updates. The
-   * node never gets it, so `take` returns it without the pending work.
+   * Bases a document's edits on this state, as on a cached copy, and pauses its updates. The node
+   * never gets it, so `take` returns it without the pending work. Call `flush` first.
    * @param {Slices} state
    */
   startFrom(state) {
-    this.flush()
     this.standIn = state
-    for (const { name } of this.model.parts) this.#paths.first.choose(name, state, undefined)
+    this.#paths.first.choose('doc', state, undefined)
     this.#paths.writer.show?.(withDefaults(state, this.model.defaults), {})
-  }
-
-  /** Whether the node has got all of the store's changes. */
-  get isIdle() {
-    return !this.hasUnsent && this.#outbox.isEmpty
   }
 
   gesture() {

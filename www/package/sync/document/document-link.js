@@ -281,7 +281,9 @@ export class DocumentLink {
   /** Bases all further edits on the first view, if the page has fetched one. */
   startFromView() {
     const base = this.#document.firstView?.base
-    if (base && !this.#connection.standIn) this.#connection.startFrom(base.state)
+    if (!base || this.#connection.standIn) return
+    this.flush()
+    this.#connection.startFrom(base.state)
   }
 
   /** Shows the node's state if that is due. It may equal the view, so no comparison would. */
@@ -295,7 +297,7 @@ export class DocumentLink {
    * @param {ShownView} view
    */
   #canReset({ isIncomplete, index, base }) {
-    return isIncomplete && index === base?.index && this.#connection.isIdle && !this.#pending
+    return isIncomplete && index === base?.index && !this.#pending
   }
 
   /** A first view cannot take work back, as an undo or a failed perform does. */
