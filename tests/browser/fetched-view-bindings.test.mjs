@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, it } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { bundlePage } from './bundle-page.mjs'
-import { STORED, startSite } from './first-visit.mjs'
+import { STORED, startSite } from './gated-site.mjs'
 import { eventually, launch } from './support.mjs'
 
 const browser = await launch()
@@ -53,7 +53,7 @@ for (const [title, { isEarly, rendered }] of Object.entries({
 
     for (const id of [...HOOKS, ...STORES]) await page.click(`#${id} button`)
     await shows(page, `${stored},${HOOKS}`, (id) => `z,${id}`)
-    assert.deepEqual(await page.evaluate('[board.status().pending, board.node]'), [8, undefined])
+    assert.equal(await page.evaluate('board.status().pending'), 8)
 
     await site.server.perform('board', 'put', [{ cards: (await read()).state.cards.slice(1) }])
     loadEngine()
@@ -65,5 +65,5 @@ for (const [title, { isEarly, rendered }] of Object.entries({
       [state, state.zustand, state.pinia].map(({ cards }) => cards.map(({ id }) => id).join()),
       [all, 'z,zustand', 'z,pinia'],
     )
-    assert.deepEqual(await page.evaluate('rejected'), [])
+    assert.deepEqual([await page.evaluate('rejected'), site.authorized], [[], 1])
   })

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, describe, it } from 'node:test'
 import { eventually as until } from '../relay/support.mjs'
 import { hasCachedCopy } from './cached-copy.mjs'
-import { STORED, startSite } from './first-visit.mjs'
+import { STORED, startSite } from './gated-site.mjs'
 import { eventually, launch } from './support.mjs'
 
 const browser = await launch()

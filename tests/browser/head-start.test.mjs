@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, it } from 'node:test'
 import { eventually as until } from '../relay/support.mjs'
-import { RULES, startSite } from './first-visit.mjs'
+import { RULES, startSite } from './gated-site.mjs'
 import { eventually, launch } from './support.mjs'
 
 const browser = await launch()

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { after, it } from 'node:test'
-import { startSite } from './first-visit.mjs'
+import { startSite } from './gated-site.mjs'
 import { eventually, launch } from './support.mjs'
 
 const browser = await launch()

@@ -9,7 +9,7 @@ import { startServer } from '../checker/server.mjs'
 import { OFFLINE_USERS, USERS } from '../checker/steps.mjs'
 import { packageDir } from '../node/support.mjs'
 import { bundlePage } from './bundle-page.mjs'
-import { createGate } from './first-visit.mjs'
+import { createGate } from './gated-site.mjs'
 import { serve } from './static.mjs'
 import { VISIBLE, crash, launch } from './support.mjs'
 

@@ -36,7 +36,7 @@ it('responds with the token and the stored values, which no proxy may cache', as
   const [token, view] = text.split('\n')
   assert.match(token, TOKEN)
   const { index, state } = JSON.parse(view)
-  assert.deepEqual(state, { title: 'The plan', due: '1970-01-01T00:00:00.000Z' })
+  assert.deepEqual(state.doc, { title: 'The plan', due: '1970-01-01T00:00:00.000Z' })
   assert.ok(index > 0 && index <= (await server.read('r')).index)
   assert.equal(headers.get('cache-control'), 'no-store')
   assert.equal(headers.get('content-encoding'), 'gzip')
