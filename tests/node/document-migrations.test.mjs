@@ -451,3 +451,19 @@ describe('an edit is not converted if', () => {
     })
   }
 })
+
+it('a rejected edit has the id of its deleted item, whose list was renamed', async (t) => {
+  const paths = []
+  await release(t, {
+    data: { cards },
+    edits: [change(0, { text: 'one!' })],
+    v1: { merge: { 'cards.*.text': { kind: 'text' } } },
+    v2: {
+      merge: { 'notes.*.body': { kind: 'text' } },
+      migrate: ({ cards }) => ({ notes: cards.map(({ id, text }) => ({ id, body: text })) }),
+      onRejected: (_error, { dropped }) => paths.push(...dropped.map(({ path }) => path)),
+    },
+    unseen: ({ cards }) => ({ cards: cards.slice(1) }),
+  })
+  assert.deepEqual(paths, [['notes', 'a', 'body']])
+})

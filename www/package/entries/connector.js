@@ -23,8 +23,8 @@ const loadMigration = () =>
   })
 
 /** @type {ChangeMigrator} */
-const changeMigrator = (model, migrate, reduce) => async (saved, changes) =>
-  (await loadMigration()).changeMigrator(model, migrate, reduce)(saved, changes)
+const changeMigrator = (model, migrate, reduce, unsaved) => async (saved, changes) =>
+  (await loadMigration()).changeMigrator(model, migrate, reduce, unsaved)(saved, changes)
 
 /** @type {(conflux: Conflux) => Connect} */
 export const connector = (conflux) => (document, headStart) =>

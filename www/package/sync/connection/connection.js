@@ -197,7 +197,9 @@ export class Connection {
       flush,
       texts:
         writer instanceof MergeWriter ? new TextAccess(this.model, writer, forFields) : undefined,
-      changeMigrator,
+      /** @type {ChangeMigrator} */
+      changeMigrator: (model, migrate, reduce) =>
+        changeMigrator(model, migrate, reduce, this.unsaved),
       // Updates the store before the app's `await node.ready` continues.
       ready: () => this.#unshared.settle(() => receive('live')),
     }

@@ -27,6 +27,7 @@ import { inverseOf, tryChange } from './try-change.js'
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Migration } from '../merge/migration-runs.js' */
 /** @import { Edit, PackedEdit } from '../merge/operations.js' */
+/** @import { UnsavedWork } from '../merge/unsaved-work.js' */
 /** @import { Model } from '../node/node-options.js' */
 /** @import { Applied } from './try-change.js' */
 /**
@@ -34,6 +35,7 @@ import { inverseOf, tryChange } from './try-change.js'
  * @param {Model} model
  * @param {(slices: any, from: number) => any} migrate The app's option `migrate`.
  * @param {(state: Slices, change: Action) => Slices} reduce
+ * @param {UnsavedWork} [unsaved] A document's notes, from which it reports rejected edits.
  * @returns {MigrateChanges}
  */
 
@@ -126,14 +128,16 @@ class Conversion {
    * @type {Map<string, PackedEdit[][]>}
    */
   #inverses = new Map()
+  #unsaved
 
   /**
    * @param {Model} model
    * @param {(slices: Slices) => Slices} migrate
    * @param {Slices} stored
    * @param {Action[]} changes
+   * @param {UnsavedWork} [unsaved]
    */
-  constructor(model, migrate, stored, changes) {
+  constructor(model, migrate, stored, changes, unsaved) {
     const synced = model.parts.filter(({ isSynced }) => isSynced)
     /** @param {string} json */
     const run = (json) => {
@@ -147,6 +151,7 @@ class Conversion {
     this.#migration = { run, idNames: ['id', ...idNames], sameRuns: 0 }
     this.#model = model
     this.#stored = stored
+    this.#unsaved = unsaved
     this.#old = changes.reduce(withFirstValues, stored)
     this.#runs = this.#firstRuns = this.#runsOn(this.#old)
     const { first } = this.#runs
@@ -173,6 +178,7 @@ class Conversion {
     if (change.isLoad) return this.#convertLoad(change)
     // An undo has no edits if its page could not predict them.
     if (change.edits?.length === 0) return change
+    this.#noteIds(change, this.#old)
     const undo = this.#tryInverses(change)
     const old = undo?.old ?? tryChange(this.#old, change)
     if (!old || old.state === this.#old)
@@ -187,8 +193,20 @@ class Conversion {
     if (change.id && old.edits && converted.edits)
       this.#inverses.set(change.id, [old, converted].map(inverseOf))
     const defaults = change.defaults && { defaults: this.#defaultsFor(converted.change) }
+    this.#noteIds(converted.change, this.#state)
     ;[this.#old, this.#runs, this.#state] = [old.state, after, converted.state]
     return { ...converted.change, ...defaults }
+  }
+
+  /**
+   * The page never shows the states of a conversion. If somebody has deleted an item since, only
+   * they have its id for the report of a rejected edit.
+   * @type {(change: Action, state: Slices) => void}
+   */
+  #noteIds({ edits }, state) {
+    if (!this.#unsaved || !edits) return
+    const draft = new Draft(state)
+    for (const { path } of splitRuns(edits)) this.#unsaved.noteIds(path, draft)
   }
 
   /**
@@ -289,13 +307,13 @@ class Conversion {
 
 /** @type {ChangeMigrator} */
 export const changeMigrator =
-  (model, migrate, reduce) =>
+  (model, migrate, reduce, unsaved) =>
   async ({ version, json, actions }, changes) => {
     // Only changes can alter a synced path, so other actions are skipped.
     const stored = actions.filter((it) => it?.type === CHANGE).reduce(reduce, JSON.parse(json))
     /** @param {Slices} slices */
     const run = (slices) => migrate(slices, version) ?? slices
-    const conversion = new Conversion(model, run, stored, changes)
+    const conversion = new Conversion(model, run, stored, changes, unsaved)
     const results = []
     for (const change of changes) {
       await new Promise((resolve) => afterOthers(() => resolve(undefined)))

@@ -2,7 +2,6 @@
 // inserts, and the path of a moved item has a hash in place of its id. By the time that an edit
 // fails, its item may be gone. So the page notes both while it still shows the item.
 import { idOf } from '../data/scope.js'
-import { Cell } from './cell.js'
 import { describe, inserts, sourceOf } from './conflicts.js'
 import { isHidden, nameOf, readable } from './identity.js'
 import { splitRuns } from './runs.js'
@@ -58,7 +57,7 @@ export class UnsavedWork {
    * @type {(edit: PackedEdit, draft: Draft) => void}
    */
   note(edit, draft) {
-    this.#noteIds(edit.path, draft)
+    this.noteIds(edit.path, draft)
     if (edit.op === 'text') this.#noteText(edit, draft.find(edit.path)?.value ?? '')
   }
 
@@ -67,7 +66,7 @@ export class UnsavedWork {
    * @type {(edit: PackedEdit, draft: Draft) => void}
    */
   notePending(edit, draft) {
-    this.#noteIds(edit.path, draft)
+    this.noteIds(edit.path, draft)
     this.#inferText(edit, draft)
   }
 
@@ -86,13 +85,16 @@ export class UnsavedWork {
     remember(this.#bursts, nameOf(edit.path), burst)
   }
 
-  /** @type {(path: Path, draft: Draft) => void} */
-  #noteIds(path, draft) {
+  /**
+   * Call this with a path and a draft that has its items, if the page may never show that draft.
+   * The draft may come from another bundle, so `instanceof` does not work on its cells.
+   * @type {(path: Path, draft: Draft) => void}
+   */
+  noteIds(path, draft) {
     for (const [i, step] of path.entries()) {
       if (!Array.isArray(step) || !isHidden(step[0]) || this.#ids.has(step[0])) continue
-      const item = draft.locate(path.slice(0, i + 1))
-      if (item instanceof Cell && item.parent)
-        remember(this.#ids, step[0], idOf(item.value, item.parent.scope))
+      const item = draft.find(path.slice(0, i + 1))
+      if (item?.parent) remember(this.#ids, step[0], idOf(item.value, item.parent.scope))
     }
   }
 
@@ -134,7 +136,7 @@ export class UnsavedWork {
   ofFailure(edits) {
     return splitRuns(edits).map((edit) => {
       // The page has never shown an older version's edit that it could not convert.
-      this.#noteIds(edit.path, this.#shown())
+      this.noteIds(edit.path, this.#shown())
       this.#inferText(edit)
       const isDifference = edit.op === 'splice' || edit.op === 'delta'
       const whole = (isDifference && this.#longValues.find(edit.path)?.latest) || edit
