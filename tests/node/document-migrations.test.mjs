@@ -467,3 +467,26 @@ it('a rejected edit has the id of its deleted item, whose list was renamed', asy
   })
   assert.deepEqual(paths, [['notes', 'a', 'body']])
 })
+
+it('a rejected edit has the id of its deleted item, which an earlier page has moved', async (t) => {
+  const paths = []
+  const merge = { '*.*.text': { kind: 'text' } }
+  await release(t, {
+    data: { cards, done: [] },
+    edits: [
+      () => ({ cards: [cards[1]], done: [cards[0]] }),
+      () => ({ done: [{ id: 'a', text: 'one!' }] }),
+    ],
+    v1: { merge },
+    // With other rules, the judge also reports the move.
+    v2: {
+      merge: { ...merge, votes: { kind: 'counter' } },
+      onRejected: (_error, { dropped }) => paths.push(dropped[0].path),
+    },
+    unseen: () => ({ cards: [cards[1]] }),
+  })
+  assert.deepEqual(paths, [
+    ['cards', 'a'],
+    ['done', 'a', 'text'],
+  ])
+})

@@ -98,6 +98,16 @@ export class UnsavedWork {
     }
   }
 
+  /**
+   * A move gives an item the name of its path as its key. Later edits use that key even if the move
+   * fails, and then no state has it.
+   * @param {Path} path
+   */
+  #noteName(path) {
+    const step = path.at(-1)
+    if (Array.isArray(step) && !isHidden(step[0])) remember(this.#ids, nameOf(path), step[0])
+  }
+
   /** @param {Dropped['source']} source */
   #burstOf(source) {
     const burst = source?.id === undefined ? undefined : this.#bursts.get(nameOf(source.path))
@@ -109,6 +119,7 @@ export class UnsavedWork {
    * @type {(entry: Dropped) => Dropped}
    */
   complete({ path, value, source }) {
+    if (source) this.#noteName(source.path)
     return {
       path: source ? readable(source.path, this.#ids) : path,
       value: this.#burstOf(source)?.text ?? value,
