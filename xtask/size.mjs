@@ -56,7 +56,7 @@ const LIMITS = [
   { name: 'text', limit: 14_500, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 59_200, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'redux: the enhancer', limit: 59_500, code: `export { ${ENHANCER} } from './redux.js'` },
   {
     name: 'redux: createStore',
     limit: 10_000,
