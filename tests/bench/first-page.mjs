@@ -1,4 +1,4 @@
-// Page loads on a slow connection: a shared board (gated-site.mjs), and a counter without a bundler.
+// Page loads on a slow connection: a shared board (first-visit.mjs), and a counter without a bundler.
 import { once } from 'node:events'
 import { readFileSync, readdirSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -6,7 +6,7 @@ import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { launch } from '../browser/support.mjs'
 import { packageDir } from '../node/support.mjs'
-import { prepareVisits } from './gated-site.mjs'
+import { prepareVisits } from './first-visit.mjs'
 
 export const compares =
   'A visit opens a React board with 30 stored cards in a room of `createServer`, or with Yjs, Hocuspocus and y-indexeddb, and adds a card ' +
