@@ -126,6 +126,11 @@ it("the README's figures agree with the recorded run", async () => {
     find('open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux'),
     find('open 2 MB, as built: 1/5 Mbit/s: time', 'Hocuspocus'),
   ]
+  const visits = ['the content is painted', 'an edit is saved'].flatMap((moment) =>
+    ['Conflux, `firstView`', 'Yjs with Hocuspocus'].map((who) =>
+      find(`first visit: time until ${moment}`, who),
+    ),
+  )
   const size = (who) => find('gzipped', who).p50
   const firstPaint = size('a document, before its first paint')
   const sizes = [
@@ -137,6 +142,7 @@ it("the README's figures agree with the recorded run", async () => {
   ]
   assert.deepEqual(readme.match(/[\d.]+ (KB|MB|ms|s)\b/g), [
     ...times.map((row) => `${rounded(row)} ${row.unit}`),
+    ...visits.map(({ p50 }) => `${(p50 / 1000).toFixed(1)} s`),
     ...sizes.map((kb) => `${number(kb)} KB`),
   ])
 })
