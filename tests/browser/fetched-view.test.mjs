@@ -236,6 +236,17 @@ describe('is gone', () => {
     await eventually(page, GONE)
   })
 
+  it("with its edits, if the engine loads before the event of another tab's logout", async (t) => {
+    const { site, page, loadEngine } = await showView(t)
+    await page.evaluate(addCard('mine'))
+    // A page gets no `storage` event for its own write.
+    await page.evaluate(`localStorage['conflux:login'] = '{ "id": "1-next" }'`)
+    site.user = { sub: 'bob', role: 'write' }
+    loadEngine()
+    await page.evaluate('board.ready().then(() => board.settled())')
+    assert.deepEqual([await idsIn(site), await page.evaluate('rejected')], ['a,b', ['NOT_SENT']])
+  })
+
   it('after a logout while the node is connecting', async (t) => {
     const site = await siteWithRoom(t)
     await site.context.routeWebSocket(/\/ws/, () => {})

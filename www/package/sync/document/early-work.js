@@ -1,6 +1,7 @@
 // Queues a document's edits and performs, in order, until its engine has loaded.
 import { withApplied } from '../../common/errors.js'
 import { jobs } from '../../common/finishing.js'
+import { loginStamp } from '../../common/login.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 
 /** @import { Defaults } from '../data/defaults.js' */
@@ -12,12 +13,15 @@ import { defaultsOf, withDefaults } from '../data/defaults.js'
  *   the state that they replace, and the performs that follow them.
  */
 
+/** In a page, this also changes with another tab's logout, even before its event has arrived. */
+const currentLogin = () => (globalThis.document ? loginStamp() : jobs().logouts)
+
 export class EarlyWork {
   /** @type {Group[]} */
   #groups = []
   /** @type {Form[]} */
   #forms = []
-  #logouts = jobs().logouts
+  #login = currentLogin()
   /** The number of edits and performs. */
   count = 0
 
@@ -34,7 +38,7 @@ export class EarlyWork {
   }
 
   get hasLoggedOut() {
-    return this.#logouts !== jobs().logouts
+    return this.#login !== currentLogin()
   }
 
   /** @type {(shown?: Slices) => Group} */

@@ -32,9 +32,9 @@ const toShown = ({ options, state, initial }, stored) => {
 
 /**
  * Drops a view when its user logs out in any tab, or may no longer see the room.
- * @type {(document: SharedDocument, view: ShownView) => void}
+ * @type {(document: SharedDocument, view: ShownView, login: string) => void}
  */
-const watchAccess = (document, view) => {
+const watchAccess = (document, view, login) => {
   const drop = () => {
     if (document.firstView === view)
       document.dropFirstView(fail('NOT_SENT', 'the user logged out before Conflux had loaded'))
@@ -42,7 +42,9 @@ const watchAccess = (document, view) => {
   const logouts = (jobs().onLogout ??= new Set()).add(drop)
   const unlisten = listen([[globalThis, 'storage', ({ key }) => key === LOGIN_KEY && drop()]])
   const check = () => {
-    if (document.status.access === 'denied' || document.link?.host?.ending.wasDeleted) drop()
+    const { status, link } = document
+    if (login !== loginStamp() || status.access === 'denied' || link?.host?.ending.wasDeleted)
+      drop()
     if (document.firstView === view) return
     document.listeners.delete(check)
     logouts.delete(drop)
@@ -63,5 +65,5 @@ export const showFirstView = (document, json, head) => {
   view.add(values, index)
   head.epoch = epoch
   document.link?.startFromView()
-  watchAccess(document, view)
+  watchAccess(document, view, head.login)
 }
