@@ -77,15 +77,17 @@ it('a first visit shows the content in 4 round trips and saves in 6, a return vi
   await comeBack(await visit())
 })
 
-it('an app with its own token function shows the content in 5 round trips', async (t) => {
+it('an app with its own token function shows the content in 5 round trips, and saves in 7', async (t) => {
   const visit = await visitor(t, { ownToken: '' })
-  const { trip, shown } = await visit()
+  const { trip, shown, saved } = await visit()
   await trip(PAGE)
   await trip(SCRIPT)
   await trip(...ENGINE)
   await trip('/login/token')
   await trip(JOIN)
   assert.equal(await shown(), 5)
+  for (const step of [OPEN_SESSION, EDIT]) await trip(step)
+  assert.equal(await saved(), 7)
 })
 
 it('a first view shows in 3 round trips and 90 KB, and costs an edit no round trip', async (t) => {

@@ -1,16 +1,10 @@
 // Counts the work of judging and applying the worst small changes, with V8's coverage counters.
 // Unlike a time, a count does not depend on the machine. CONFLUX_SEEDS says how many seeds.
 import assert from 'node:assert/strict'
-import { Session } from 'node:inspector/promises'
 import path from 'node:path'
 import { it } from 'node:test'
 import { pathToFileURL } from 'node:url'
-
-// Counters exist only in code that loads later.
-const session = new Session()
-session.connect()
-await session.post('Profiler.enable')
-await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true })
+import { count } from './block-count.mjs'
 
 const { modulesDir } = await import('../modules.mjs')
 const { costlyChanges, openEngine } = await import('./costly-changes.mjs')
@@ -21,15 +15,6 @@ const FIRST = Number(process.env.CONFLUX_SEED ?? 1)
 const seeds = Array.from({ length: Number(process.env.CONFLUX_SEEDS ?? 1) }, (_, i) => FIRST + i)
 const engine = openEngine(packageDir)
 const sizeOf = (value) => JSON.stringify(value).length
-
-/** How many blocks of the package's code have run since the last count. */
-const count = async () => {
-  const { result } = await session.post('Profiler.takePreciseCoverage')
-  return result
-    .filter(({ url }) => url.includes(pathToFileURL(packageDir).pathname))
-    .flatMap(({ functions }) => functions.flatMap(({ ranges }) => ranges))
-    .reduce((sum, { count }) => sum + count, 0)
-}
 
 /** The work that an edit may take, besides a few passes over the document. */
 const allowanceOf = (edit) => {

@@ -1,34 +1,17 @@
 // A key in a long text: what it costs, counted with V8's coverage counters, and that the shortcuts
 // give the results of plain loops. CONFLUX_SEEDS says how many seeds.
 import assert from 'node:assert/strict'
-import { Session } from 'node:inspector/promises'
 import { it } from 'node:test'
-import { pathToFileURL } from 'node:url'
-
-// Counters exist only in code that loads later.
-const session = new Session()
-session.connect()
-await session.post('Profiler.enable')
-await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true })
+import { count } from './block-count.mjs'
 
 const { align, splitsPair } = await import('../../www/package/addons/text/align.js')
 const { diff, stepIn } = await import('../../www/package/addons/text/edits.js')
 const { fingerprint } = await import('../../www/package/sync/merge/identity.js')
 const { openDocuments } = await import('./documents.mjs')
 const { generator } = await import('./random-edits.mjs')
-const { packageDir } = await import('./support.mjs')
 const { fieldAt } = await import('./text-field.mjs')
 
 const SEEDS = Number(process.env.CONFLUX_SEEDS ?? 1)
-
-/** How many blocks of the package's code have run since the last count. */
-const count = async () => {
-  const { result } = await session.post('Profiler.takePreciseCoverage')
-  return result
-    .filter(({ url }) => url.includes(pathToFileURL(packageDir).pathname))
-    .flatMap(({ functions }) => functions.flatMap(({ ranges }) => ranges))
-    .reduce((sum, { count }) => sum + count, 0)
-}
 
 const TYPISTS = {
   'a bound field'(page, at) {
