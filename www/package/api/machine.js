@@ -9,10 +9,9 @@ import { checkFunction, describe, invalid, isMissing } from '../common/options.j
 import { createSaver } from './saver.js'
 import { createFrozenCopies } from './frozen-copies.js'
 
-/** @import { TextAccess } from '../sync/connection/text-access.js' */
 /** @import { AppOptions } from '../common/options.js' */
 /** @import { AnyNode } from './context.js' */
-/** @import { Greeting } from '../common/channel.js' */
+/** @import { MachineHooks } from './machine-hooks.js' */
 
 /**
  * Refuses a Promise where user code must be synchronous.
@@ -59,47 +58,7 @@ export class Machine {
    * @type {Set<unknown>}
    */
   #dropped = new Set()
-  /**
-   * What the package's own bindings add: `start` gets the new node, `found` may replace a cluster's
-   * first state, `greeted` gets a relay's greeting, and the others may throw to refuse a loaded
-   * state, a call of a method or an older version's action. A store's `flush` performs what it
-   * has held back, `ready` delays the node's promise, `plain` turns a state into the app's, and
-   * `mirror` into its JSON. `isDocument` marks the node of `createShared`, and `texts` is for bound fields.
-   * `isChange` says that an action needs none of the app's code, and `migrateChanges` converts those
-   * that an older version has not sent.
-   * A service's `onError` gets the errors of effects, and `judged` each verdict. `cannotCopy` stops
-   * it instead of a replay that cannot be undone, and `patience` is how long `close()` waits for each
-   * answer, in ms. `sealer` has its keys. With `defersChanges` it saves changes later than other
-   * actions. `reduceChange` replays those of an older version if the reducer is the app's own.
-   * A history uses the next two. `withoutMerge` drops the keys that edits use for items, and
-   * `unmigratedData` returns what a release leaves unchanged. It is absent if the app has `migrate`.
-   * @type {{
-   *   start?(node: AnyNode): void,
-   *   found?(): unknown,
-   *   flush?(): void,
-   *   ready?(): Promise<void>,
-   *   plain?(state: unknown): unknown,
-   *   mirror?(state: unknown): unknown,
-   *   isDocument?: boolean,
-   *   texts?: TextAccess,
-   *   greeted?(greeting: Greeting): void,
-   *   onError?(error: Error): void,
-   *   judged?(method: string, claims: string, performId: string, error?: Error): void,
-   *   isService?: boolean,
-   *   sealer?: import('../types/index.js').Sealer,
-   *   cannotCopy?(why: string): void,
-   *   patience?(): number,
-   *   isChange?(action: unknown): boolean,
-   *   defersChanges?: boolean,
-   *   reduceChange?(state: any, change: unknown): unknown,
-   *   withoutMerge?(state: unknown): unknown,
-   *   unmigratedData?(state: unknown): unknown,
-   *   migrateChanges?: import('../storage/journals/migration.js').MigrateChanges,
-   *   load?(state: unknown): void,
-   *   call?(node: AnyNode, name: string, args: unknown[]): void,
-   *   replay?(action: unknown, isMigrated: boolean): void,
-   * }}
-   */
+  /** @type {MachineHooks} */
   hooks
   /**
    * The local first state and its JSON, until the cluster's is there.
