@@ -84,8 +84,8 @@ const ofDocument = (shared, first) => {
    */
   const hasEnded = (adopts = Boolean(globalThis.document)) => {
     if (live.has(shared)) return true
-    const { firstView, placeholder, link } = document
-    if (!firstView && (placeholder || link?.handover.isDue(first))) live.set(shared, true)
+    const { firstView, placeholder, connection } = document
+    if (!firstView && (placeholder || connection?.handover.isDue(first))) live.set(shared, true)
     else if (adopts) (firstView ?? new ShownView(document)).add(first.state, index)
     return live.has(shared)
   }

@@ -6,10 +6,12 @@
  * @property {(action: any) => boolean} [isOwn] For this action it runs none of the app's code, and
  *   turns JSON into JSON.
  * @property {boolean} [isImmutable] It never mutates a state.
- * @property {(committed: () => any) => Folder} [createFolder] Of an `invert`, for each undo history.
+ * @property {(committed: () => any) => Inverter} [createInverter] Set on an `invert` function. Each
+ *   undo history calls it once.
  */
 /**
- * @typedef {object} Folder
+ * @typedef {object} Inverter Combines the inverses of a store's changes, and keeps them up to date
+ *   while other users edit.
  * @property {(action: any, before: any, isOwn: boolean) => void} follow Gets each committed action.
  * @property {(inverses: any[], state: any, maxBytes: number) => any} fold Returns one perform that does
  *   to `state` what these do in turn, or nothing if that is too large.

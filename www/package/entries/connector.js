@@ -1,7 +1,7 @@
 // Connects a document to a node.
 import { createUndo } from '../addons/undo/undo.js'
 import { fail } from '../common/errors.js'
-import { DocumentLink } from '../sync/document/document-link.js'
+import { DocumentConnection } from '../sync/document/document-connection.js'
 
 /** @import { Conflux } from '../api/context.js' */
 /** @import { ChangeMigrator } from '../sync/connection/old-changes.js' */
@@ -28,4 +28,4 @@ const changeMigrator = (model, migrate, reduce, unsaved) => async (saved, change
 
 /** @type {(conflux: Conflux) => Connect} */
 export const connector = (conflux) => (document, headStart) =>
-  new DocumentLink(document, { conflux, createUndo, changeMigrator, headStart })
+  new DocumentConnection(document, { conflux, createUndo, changeMigrator, headStart })

@@ -32,7 +32,7 @@ export const createShared = (options) => {
     const wait = handle[name]
     handle[name] = (/** @type {unknown[]} */ ...args) => {
       // Another handle may have given the document an engine.
-      if (!document.link && !document.options.conflux) console.warn(NO_ENGINE)
+      if (!document.connection && !document.options.conflux) console.warn(NO_ENGINE)
       return wait(...args)
     }
   }

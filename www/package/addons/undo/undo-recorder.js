@@ -59,13 +59,13 @@ export class Recorder {
     this.#steps = steps
     this.#notify = notify
     this.host = wantsCopy(invert) ? undefined : hostOf(node)
-    this.folder = traitsOf(invert).createFolder?.(() => this.committed())
+    this.inverter = traitsOf(invert).createInverter?.(() => this.committed())
     let before = this.committed()
     this.#stops = [
       node.on('commit', ({ action, perform }) => {
         const entry = perform && this.#entries.get(perform)
         try {
-          this.folder?.follow(action, before, Boolean(entry))
+          this.inverter?.follow(action, before, Boolean(entry))
           if (entry) this.#commit(entry, action, before)
         } finally {
           before = this.committed()
@@ -142,17 +142,17 @@ export class Recorder {
    * ) => [args: any, options: PerformOptions]}
    */
   #mark(entry, call, options, reverts) {
-    const [{ folder, host }, { combine, sendAs }] = [this, options]
-    if (!folder?.canMark(call)) return [call[1], options]
+    const [{ inverter, host }, { combine, sendAs }] = [this, options]
+    if (!inverter?.canMark(call)) return [call[1], options]
     const id = (entry.id = Math.random().toString(36).slice(2))
     // An undo of typing merges with the text of others, so the judge need not correct it.
     if (entry.isTyping) return [call[1], options]
     /** @param {Call} call */
     const mark = (call) => {
-      if (!folder.canMark(call)) return call[1]
+      if (!inverter.canMark(call)) return call[1]
       const isPredicted = reverts.some(({ pending, isEstimate }) => pending || isEstimate)
       const ids = { id, ...(isPredicted && { reverts: reverts.map((it) => it.id ?? null) }) }
-      return folder.mark(call, ids, host?.maxBytes ?? Infinity)
+      return inverter.mark(call, ids, host?.maxBytes ?? Infinity)
     }
     return [
       mark(call),

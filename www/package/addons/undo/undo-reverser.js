@@ -78,7 +78,7 @@ export class Reverser {
   /** @type {(step: Step, opposite: Step) => Perform[]} */
   #reverseNow(step, opposite) {
     const queue = [...step].reverse()
-    if (!this.#recorder.folder) return queue.map((entry) => this.#reverseOne(entry, opposite))
+    if (!this.#recorder.inverter) return queue.map((entry) => this.#reverseOne(entry, opposite))
     const performs = []
     while (queue.length > 0) performs.push(this.#reverseNext(queue, opposite))
     return performs
@@ -91,7 +91,7 @@ export class Reverser {
     if (inverse) return recorder.record(opposite, inverse, { optimistic }, originOf([entry]))
     if (entry.timeout) return Promise.reject(entry.timeout)
     // A change that has no effect here may have one on the judge.
-    const empty = entry.id && counts(entry) ? recorder.folder?.empty : undefined
+    const empty = entry.id && counts(entry) ? recorder.inverter?.empty : undefined
     const predicted = recorder.inverseOf(entry) ?? empty
     if (!predicted) return pending?.then(() => this.#reverseOne(entry, opposite))
     const sendAs = pending?.then(() =>
@@ -103,7 +103,9 @@ export class Reverser {
   /** @type {(entries: Entry[], state: unknown, maxBytes: number) => Call | undefined} */
   #fold(entries, state, maxBytes) {
     const inverses = entries.map((entry) => this.#recorder.inverseOf(entry)).filter(Boolean)
-    return inverses.length > 0 ? this.#recorder.folder?.fold(inverses, state, maxBytes) : undefined
+    return inverses.length > 0
+      ? this.#recorder.inverter?.fold(inverses, state, maxBytes)
+      : undefined
   }
 
   /**
@@ -113,7 +115,7 @@ export class Reverser {
    */
   #reverseNext(queue, opposite) {
     const recorder = this.#recorder
-    const { host, folder } = recorder
+    const { host, inverter } = recorder
     const end = queue.findIndex((it) => !it.isGesture || it.isTyping !== queue[0].isTyping)
     // Half, because the real inverse may be larger than the predicted one.
     const maxBytes = (host?.maxBytes ?? 0) / 2
@@ -123,7 +125,7 @@ export class Reverser {
     )
     const taken = queue.splice(0, count)
     const single = !together && recorder.inverseOf(taken[0])
-    const isRebased = host && single && folder?.needsFold(single)
+    const isRebased = host && single && inverter?.needsFold(single)
     const folded = isRebased ? this.#fold(taken, host.provisional(), Infinity) : together
     if (!folded) return this.#reverseOne(taken[0], opposite)
 

@@ -5,7 +5,7 @@
 import { isDevelopment } from '../../common/development.js'
 import { invalid } from '../../common/options.js'
 import { withDerived } from '../../sync/connection/derive.js'
-import { createLink } from '../../sync/connection/link.js'
+import { bindStore } from '../../sync/connection/store-binding.js'
 import { readParts, writeParts } from '../../sync/data/parts.js'
 import { isEqual } from '../../sync/data/scope.js'
 import { getIn, isPlain, pick } from '../../sync/data/values.js'
@@ -102,22 +102,22 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
 
   /** @param {Action} action */
   const announce = (action) => (outer ?? { dispatch }).dispatch(action)
-  const link = createLink(conflux, options, split, {
+  const binding = bindStore(conflux, options, split, {
     read: () => read(store.getState()),
     defaults: () => rootReducer(undefined, INIT) ?? {},
     changed: (commits) => announce(sharedChanged({ commits })),
     rejected: (action, { code, message }) =>
       announce(actionRejected({ action, error: { code, message } })),
   })
-  const synced = () => link.connection.model.parts.filter(({ isSynced }) => isSynced)
+  const synced = () => binding.connection.model.parts.filter(({ isSynced }) => isSynced)
   /** @param {Slices} state */
   const read = (state) =>
     readParts(
-      link.connection.model.parts.filter(({ path }) => path[0] in state),
+      binding.connection.model.parts.filter(({ path }) => path[0] in state),
       state,
     )
   /** @param {Action} action */
-  const isShared = (action) => !isInternal(action) && link.connection.model.accepts(action)
+  const isShared = (action) => !isInternal(action) && binding.connection.model.accepts(action)
 
   /** @param {Action} action */
   const loads = (action) => isLoad(action) || (action.type === REHYDRATE && !isShared(action))
@@ -125,14 +125,14 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
   /** @param {string} name */
   const warnOfReduxUndo = (name) =>
     isDevelopment() &&
-    link.warn(
+    binding.warn(
       `redux-undo restores old copies of \`${name}\`, which erases other users' changes. Route its actions to the option \`undo\`, as the Redux guide shows`,
       'redux-undo',
     )
 
   /** @param {unknown} state */
   const checkRoot = (state) => {
-    if (!isPlain(state) && link.connection.model.parts.length > 0)
+    if (!isPlain(state) && binding.connection.model.parts.length > 0)
       throw invalid('the root state must be a plain object, because parts of it are shared')
   }
 
@@ -141,7 +141,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
    * @type {(reducer: Reducer) => Reducer}
    */
   const guardSlices = (reducer) => (state, action) => {
-    const { model } = link.connection
+    const { model } = binding.connection
     const type = String(action.type)
     const update = updates.get(action)
     const mayChange =
@@ -166,7 +166,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
         absent = { ...absent, [key]: slice }
       } else if (next[key] !== slice) {
         if (!update && isGiven && !isEqual(slice, next[key])) {
-          link.warn(
+          binding.warn(
             `${type} is not shared, so it cannot change \`${key}\`: name it in \`predicate\`, \`load\` or \`logout\``,
             type,
           )
@@ -192,7 +192,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
       ({ name, path, scope }) => name in update && !isEqual(getIn(next, path), update[name], scope),
     )
     for (const { name } of changed)
-      link.warn(`${action.type} cannot change \`${name}\`: dispatch another action for that`)
+      binding.warn(`${action.type} cannot change \`${name}\`: dispatch another action for that`)
     return writeParts(changed, next, update)
   }
 
@@ -210,19 +210,19 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
     if (injected.length > 0) {
       // A slice that is new in the root reducer gets its shared data before its first action.
       before = reducer(state, INIT)
-      if (!state._persist) link.connection.startsWith(readParts(injected, before))
-      before = writeParts(injected, before, link.connection.current(readParts(injected, before)))
-      before = withDerived(derive, link, before, before)
+      if (!state._persist) binding.connection.startsWith(readParts(injected, before))
+      before = writeParts(injected, before, binding.connection.current(readParts(injected, before)))
+      before = withDerived(derive, binding, before, before)
       after = reduce(before)
     }
     if (derive && state && (update || (!isInternal(action) && loads(action))))
-      after = withDerived(derive, link, after, state)
+      after = withDerived(derive, binding, after, state)
     isReplay ||= state !== latest
     latest = after
     if (
       (action === dispatching || !isReplay) &&
       !isInternal(action) &&
-      link.connection.model.parts.length > 0
+      binding.connection.model.parts.length > 0
     ) {
       // Redux Toolkit can delay the subscribers by a frame.
       if (unsent.push({ action, before, after }) === 1 && action !== dispatching)
@@ -233,23 +233,23 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
 
   /** @type {(action: Action, before: Slices, after: Slices) => void} */
   const share = (action, before, after) => {
-    const { keys } = link.connection.model
+    const { keys } = binding.connection.model
     const changed = Object.keys(after).filter((name) => !Object.is(before[name], after[name]))
-    if (action.type === PERSIST) link.connection.ignoreInitial()
+    if (action.type === PERSIST) binding.connection.ignoreInitial()
     if (changed.length > 0 && String(action.type).startsWith('@@redux-undo/'))
       warnOfReduxUndo(changed[0])
-    if (isLogout(action)) link.logout()
+    if (isLogout(action)) binding.logout()
     else if (loads(action)) {
       const source = action.type === REHYDRATE ? 'hydration' : 'load'
-      if (source === 'hydration') link.connection.hasRead(source)
-      link.connection.load(pick(after, changed), source)
+      if (source === 'hydration') binding.connection.hasRead(source)
+      binding.connection.load(pick(after, changed), source)
     } else {
       // Libraries dispatch many actions with this prefix, some of them with private data.
       const isSent =
         isShared(action) &&
         (!String(action.type).startsWith('@@') || changed.some((name) => keys.includes(name)))
       if (isSent || changed.length > 0)
-        link.edit(before, after, String(action.type), isSent ? action : undefined)
+        binding.edit(before, after, String(action.type), isSent ? action : undefined)
     }
   }
   const flush = () => {
@@ -261,7 +261,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
   const dispatch = (action) => {
     if (unsent.length > 0) flush()
     if (sharedChanged.match(action) || actionRejected.match(action))
-      updates.set(action, link.connection.take())
+      updates.set(action, binding.connection.take())
     dispatching = action
     try {
       return store.dispatch(action)
@@ -291,11 +291,11 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
   // The first subscriber, so that an action is sent before any that other subscribers dispatch.
   store.subscribe(flush)
   if (synced().length > 0)
-    link.connection.startsWith(
+    binding.connection.startsWith(
       read(preloaded ? (rootReducer(undefined, INIT) ?? {}) : store.getState()),
     )
-  link.connection.hasRead('preload', preloaded && read(store.getState()))
-  link.start()
+  binding.connection.hasRead('preload', preloaded && read(store.getState()))
+  binding.start()
   const checkInjections = watchInjections({
     missing: () =>
       synced()
@@ -306,7 +306,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
   })
   return {
     ...store,
-    ...link.controls,
+    ...binding.controls,
     dispatch,
     /** @param {Reducer} reducer */
     replaceReducer(reducer) {

@@ -5,7 +5,7 @@ import { isDevelopment } from '../../common/development.js'
 import { fail } from '../../common/errors.js'
 import { invalid } from '../../common/options.js'
 import { withDerived } from '../../sync/connection/derive.js'
-import { createLink } from '../../sync/connection/link.js'
+import { bindStore } from '../../sync/connection/store-binding.js'
 import { partsOf, readParts, rulesOf, writeParts } from '../../sync/data/parts.js'
 import { isEqual } from '../../sync/data/scope.js'
 import { encode, getIn, isContainer, isPlain, pick } from '../../sync/data/values.js'
@@ -142,7 +142,7 @@ export const shared =
 
     /** @type {(why: Cause | undefined, previous: Slices, state: Slices) => void} */
     const share = (why, previous, state) => {
-      const { connection } = link
+      const { connection } = binding
       const [before, after] = [readParts(parts, previous), readParts(parts, state)]
       const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
       const names = changed.map(({ name }) => name)
@@ -151,7 +151,7 @@ export const shared =
         names.filter((name) => !keys.includes(name)),
       ]
       if (why?.kind === 'operation')
-        return link.edit(before, after, `${why.action?.type}`, why.action)
+        return binding.edit(before, after, `${why.action?.type}`, why.action)
       if (changed.length === 0 || why?.kind === 'ignored') return
       if (why?.kind === 'hydration' && connection.closed) return
       if (why?.kind === 'load' || why?.kind === 'hydration') {
@@ -173,7 +173,7 @@ export const shared =
           payload: pick(after, changedKeys),
           ...(guarded.length > 0 && { expected: pick(before, guarded) }),
         }
-        return link.edit(
+        return binding.edit(
           before,
           after,
           why.label ?? SET,
@@ -182,10 +182,10 @@ export const shared =
       }
       const lost = changed.find(({ name, scope }) => !isEqual(before[name], after[name], scope))
       if (!lost) return
-      link.warn(
+      binding.warn(
         `a middleware around \`shared\` has changed \`${lost.name}\`, which is not shared that way. Unless this is time travel, put it inside \`shared\``,
       )
-      connection.diverge(!extension())
+      connection.resync(!extension())
     }
     // The first subscriber, so that a change is sent before any that other subscribers make.
     api.subscribe((state, previous) => {
@@ -235,7 +235,7 @@ export const shared =
       }
     }
     api.load = (run) => wrap('load', { kind: 'load' }, run)
-    api.logout = (run) => wrap('logout', { kind: 'ignored' }, run, () => link.logout())
+    api.logout = (run) => wrap('logout', { kind: 'ignored' }, run, () => binding.logout())
 
     api.setState = watch(api.setState)
     const { getInitialState } = api
@@ -260,7 +260,7 @@ export const shared =
 
     /** @type {(next: Slices, previous: Slices, label: Action) => void} */
     const show = (next, previous, label) => {
-      const derived = withDerived(derive, link, next, previous)
+      const derived = withDerived(derive, binding, next, previous)
       const names = [
         ...parts.map(({ path }) => path[0]),
         ...Object.keys(derived).filter((key) => derived[key] !== next[key]),
@@ -269,8 +269,9 @@ export const shared =
       bypassingZundo(api, parts, () => sparingStorage(api, apply))
     }
     /** @param {Action} label */
-    const update = (label) => show(writeParts(parts, get(), link.connection.take()), get(), label)
-    const link = createLink(
+    const update = (label) =>
+      show(writeParts(parts, get(), binding.connection.take()), get(), label)
+    const binding = bindStore(
       conflux,
       options,
       (rest) => [
@@ -287,23 +288,23 @@ export const shared =
         },
       },
     )
-    api.conflux = link.controls
+    api.conflux = binding.controls
     isCreated = true
-    link.connection.startsWith(readParts(parts, initial))
-    if (isDevelopment()) watchZundo(api, parts, link.warn)
-    link.start()
-    const created = state === initial ? state : withDerived(derive, link, state, initial)
+    binding.connection.startsWith(readParts(parts, initial))
+    if (isDevelopment()) watchZundo(api, parts, binding.warn)
+    binding.start()
+    const created = state === initial ? state : withDerived(derive, binding, state, initial)
     share({ kind: 'hydration' }, initial, state)
     // Later, because `persist` may be around this middleware.
     queueMicrotask(() => {
       const saved = api.persist?.getOptions().partialize(get())
-      link.connection.ignoreInitial(parts.filter(({ path }) => getIn(saved, path) !== undefined))
-      const hasRead = () => link.connection.hasRead('hydration')
+      binding.connection.ignoreInitial(parts.filter(({ path }) => getIn(saved, path) !== undefined))
+      const hasRead = () => binding.connection.hasRead('hydration')
       if (api.persist?.hasHydrated()) hasRead()
       else api.persist?.onFinishHydration(hasRead)
       const persisted = api.persist && keys.find((key) => key in saved)
       if (persisted && options.allowImport === undefined) {
-        link.warn(
+        binding.warn(
           `the shared state replaces the persisted \`${persisted}\`: use importState() or set \`allowImport: false\``,
         )
       }

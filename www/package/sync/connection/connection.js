@@ -280,7 +280,7 @@ export class Connection {
     this.#held = this.freshness
   }
 
-  /** Ends `hold`. The caller must then call `diverge()` to update the store. */
+  /** Ends `hold`. The caller must then call `resync()` to update the store. */
   resume() {
     this.flush()
     this.#held = undefined
@@ -415,12 +415,12 @@ export class Connection {
   }
 
   /**
-   * Notes that the store may differ from the node for a reason other than a shared action. With
-   * `isTakenBack`, the store is updated at once.
+   * Makes the store match the node again, at once or with the next update. Call it if they may
+   * differ for a reason other than a shared action, so that no warning blames the reducer.
    */
-  diverge(isTakenBack = true) {
+  resync(isImmediate = true) {
     this.#onlyOwn = null
-    if (isTakenBack) this.update()
+    if (isImmediate) this.update()
   }
 
   /**
@@ -441,7 +441,7 @@ export class Connection {
     if (this.closed) for (const { first } of [this.#slices, this.#paths]) first.sendLoaded(true)
     // Until the node has a state, there is nothing to correct the store with. So a server that only
     // renders keeps what it has loaded.
-    this.diverge(this.#hasState)
+    this.resync(this.#hasState)
   }
 
   /**
@@ -506,7 +506,7 @@ export class Connection {
       input,
     })
     // This runs right after the change is sent, so the store's next edit starts from the merged text.
-    if (input) queueMicrotask(() => fields?.isStoreBehind && this.diverge())
+    if (input) queueMicrotask(() => fields?.isStoreBehind && this.resync())
   }
 
   /**
@@ -535,7 +535,7 @@ export class Connection {
     const [values, dropped] = change(before)
     const after = { ...before, ...values }
     const sending = this.#paths.write({ before, after, label, isImport: true }, fits)
-    this.diverge()
+    this.resync()
     if (!sending) return false
     await sending
     this.report(label, dropped)
@@ -597,7 +597,7 @@ export class Connection {
       this.#session?.scheduler.cancel()
     // A document sends such data again in parts, or reports the key: see document-load.js.
     else if (error.code === 'TOO_LARGE' && this.model.root && [ADD, LOAD].includes(action.label))
-      this.diverge()
+      this.resync()
     // A node on a server only renders, so its `UNSUPPORTED` errors are not rejections.
     else if (this.#hasState || error.code !== 'UNSUPPORTED') this.#reject(action, error)
   }
@@ -631,7 +631,7 @@ export class Connection {
 
   /**
    * Cancels `close()` while the node has pending actions and is not closing yet. Returns whether
-   * the connection is open again. The caller must then `diverge()`.
+   * the connection is open again. The caller must then `resync()`.
    */
   reopen() {
     if (!this.node?.status().pending || !resume(this.node)) return false

@@ -9,7 +9,7 @@ import { isEqual } from '../data/scope.js'
 /**
  * Returns the state with what `derive` returns for it, apart from changes to shared data.
  * @param {((state: any, previous: any) => object | undefined | void) | undefined} derive
- * @param {{ connection: Connection, warn(message: string): void }} link
+ * @param {{ connection: Connection, warn(message: string): void }} binding
  * @param {Slices} state
  * @param {Slices} previous
  * @returns {Slices}

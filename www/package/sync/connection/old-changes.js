@@ -268,8 +268,8 @@ class Conversion {
   #write(after, freshness, original) {
     const [parts, { merge }] = [this.#parts, this.#model]
     const dispatch = { before: readParts(parts, this.#state), after, label: '' }
-    const link = { freshness, committed: this.#migrated, isConnected: false }
-    const options = { ...link, unwritten: [], isGesture: false }
+    const context = { freshness, committed: this.#migrated, isConnected: false }
+    const options = { ...context, unwritten: [], isGesture: false }
     if (!merge) return Object(new PatchWriter(() => {}).write(parts, dispatch, options)?.fields)
 
     const writer = new MergeWriter({ parts, merge, defaults: [] }, () => {}, reuseKeys(original))

@@ -16,7 +16,7 @@ import { FirstValues } from './first-values.js'
 import { Gesture, watchForDrags } from './gestures.js'
 import { reconcile } from './reconcile.js'
 
-/** @import { Dispatch, Dropped, Fits, Link, Writer, Written } from '../data/change.js' */
+/** @import { Dispatch, Dropped, Fits, WriteContext, Writer, Written } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Model } from '../node/node-options.js' */
@@ -29,7 +29,7 @@ import { reconcile } from './reconcile.js'
  * @property {(message: string, topic?: string) => void} warn
  * @property {() => void} [beforeFlush]
  * @property {(change: Action, error: Error) => void} reject
- * @property {() => Link & { maxBytes: number }} status
+ * @property {() => WriteContext & { maxBytes: number }} status
  * @property {() => (() => void) | undefined} group Starts an undo step, and returns a function that
  *   ends it.
  * @property {(values: Slices) => void} accepted Called with the values that the judge has accepted

@@ -13,7 +13,7 @@
  *   one change of the previous one and this one. Call it before anything else is written or shown.
  */
 /**
- * @typedef {object} Link What a page knows of its node when it makes a change.
+ * @typedef {object} WriteContext What a page knows of its node when it makes a change.
  * @property {Freshness} freshness
  * @property {boolean} isConnected
  * @property {Slices} [committed]
@@ -21,7 +21,9 @@
  * @property {Slices} [prediction] The provisional state, while it has the result of a pending
  *   method, whose new items may get other keys when it commits.
  */
-/** @typedef {Link & { unwritten: string[], isGesture: boolean, fits?: Fits }} WriteOptions */
+/**
+ * @typedef {WriteContext & { unwritten: string[], isGesture: boolean, fits?: Fits }} WriteOptions
+ */
 /** @typedef {(edits: unknown[]) => boolean} Fits Whether edits are small enough for one change. */
 /**
  * @typedef {object} Writer Creates changes in one of the two formats.

@@ -5,6 +5,7 @@ import { call, fail } from '../../common/errors.js'
 import { jobs } from '../../common/finishing.js'
 import { badArgument, checkFunction, describe, invalid } from '../../common/options.js'
 import { INTERNALS, ON_ATTACH, TIMING } from '../../common/source.js'
+import { FUNCTION_OPTIONS } from '../data/document-options.js'
 import { withoutProxies } from '../data/without-proxies.js'
 import { clone, isContainer, isPlain } from '../data/values.js'
 import { Attachment } from './attachment.js'
@@ -34,13 +35,7 @@ const check = (options) => {
     throw invalid(`\`${address}\` must be a non-empty string, and is ${describe(options[address])}`)
   if (!isPlain(options.initial ?? {}))
     throw invalid(`\`initial\` must be an object, and is ${describe(options.initial)}`)
-  for (const name of /** @type {const} */ ([
-    'validate',
-    'migrate',
-    'onRejected',
-    'onUnshared',
-    'conflux',
-  ]))
+  for (const name of FUNCTION_OPTIONS)
     if (options[name] !== undefined) checkFunction(name, options[name])
 }
 
@@ -65,10 +60,14 @@ const findDocument = (options, loadEngine) => {
 }
 
 /** @type {(document: SharedDocument, state: Slices, keyOrChanges: unknown, value: unknown) => Slices} */
-const changesOf = ({ link }, state, keyOrChanges, value) => {
+const changesOf = ({ connection }, state, keyOrChanges, value) => {
   /** @type {(update: unknown, current: unknown) => any} */
   const resolve = (update, current) =>
-    withoutProxies(typeof update === 'function' ? update(current) : update, current, link?.compare)
+    withoutProxies(
+      typeof update === 'function' ? update(current) : update,
+      current,
+      connection?.compare,
+    )
   if (typeof keyOrChanges === 'string')
     return { [keyOrChanges]: resolve(value, state[keyOrChanges]) }
   const changes = resolve(keyOrChanges, state)
@@ -126,7 +125,7 @@ export const createHandle = (options, loadEngine) => {
   }
   const collected = () => {
     document.collect()
-    return document.link
+    return document.connection
   }
   const loaded = () => (isOnServer ? Promise.reject(onServer()) : document.loaded())
   /** @type {Shared<any>} */
@@ -135,7 +134,8 @@ export const createHandle = (options, loadEngine) => {
     ...{ [INTERNALS]: internals, __v_skip: true },
     ...access,
     getProvisionalState: () => document.state,
-    getState: () => document.firstView?.stored ?? document.link?.committed() ?? document.initial,
+    getState: () =>
+      document.firstView?.stored ?? document.connection?.committed() ?? document.initial,
     /** @type {(method: string, ...rest: any[]) => any} */
     perform(method, ...rest) {
       const callback = typeof rest.at(-1) === 'function' && rest.pop()
@@ -153,10 +153,10 @@ export const createHandle = (options, loadEngine) => {
       if (!isPlain(values ?? {})) throw badArgument('load', 'an object with top-level keys', values)
       const saved = clone(withoutProxies(values ?? {}))
       await loaded()
-      return Boolean(await document.link?.saved.load(saved))
+      return Boolean(await document.connection?.saved.load(saved))
     },
     async settled() {
-      if (!document.link) await loaded().catch(() => {})
+      if (!document.connection) await loaded().catch(() => {})
       await document.settled()
     },
     presence: document.presence,
@@ -186,7 +186,7 @@ export const createHandle = (options, loadEngine) => {
       // After a login, an app calls `node?.reconnect()`. Without a node, that relies on the token
       // being requested later.
       delete document.headStart?.token
-      return document.link?.node
+      return document.connection?.node
     },
     loaded,
     ready: async () => (await loaded()).ready,

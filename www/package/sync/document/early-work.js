@@ -6,7 +6,7 @@ import { defaultsOf, withDefaults } from '../data/defaults.js'
 
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
-/** @import { Call, DocumentLink } from './document-link.js' */
+/** @import { Call, DocumentConnection } from './document-connection.js' */
 /** @import { Form } from './form-saves.js' */
 /**
  * @typedef {{ base: Slices, values: Slices, calls: Call[], isOnView: boolean }} Group New values,
@@ -80,16 +80,16 @@ export class EarlyWork {
     for (const { reject } of calls) reject(withApplied(error))
   }
 
-  /** @type {(link: DocumentLink, defaults: Defaults) => void} */
-  send(link, defaults) {
+  /** @type {(connection: DocumentConnection, defaults: Defaults) => void} */
+  send(connection, defaults) {
     for (const { base, values, calls, isOnView } of this.#groups) {
-      if (isOnView) link.startFromView()
+      if (isOnView) connection.startFromView()
       const before = withDefaults(base, defaults)
-      link.edit(before, withDefaults({ ...before, ...values }, defaults))
-      link.flush()
-      for (const call of calls) link.perform(call)
+      connection.edit(before, withDefaults({ ...before, ...values }, defaults))
+      connection.flush()
+      for (const call of calls) connection.perform(call)
     }
-    if (this.#groups.some(({ calls }) => calls.length > 0)) link.refresh()
-    for (const form of this.#forms) link.forms.enqueue(form)
+    if (this.#groups.some(({ calls }) => calls.length > 0)) connection.refresh()
+    for (const form of this.#forms) connection.forms.enqueue(form)
   }
 }

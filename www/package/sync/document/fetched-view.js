@@ -42,8 +42,8 @@ const watchAccess = (document, view, login) => {
   const logouts = (jobs().onLogout ??= new Set()).add(drop)
   const unlisten = listen([[globalThis, 'storage', ({ key }) => key === LOGIN_KEY && drop()]])
   const check = () => {
-    const { status, link } = document
-    if (login !== loginStamp() || status.access === 'denied' || link?.host?.ending.wasDeleted)
+    const { status, connection } = document
+    if (login !== loginStamp() || status.access === 'denied' || connection?.host?.ending.wasDeleted)
       drop()
     if (document.firstView === view) return
     document.listeners.delete(check)
@@ -64,6 +64,6 @@ export const showFirstView = (document, json, head) => {
   view.base = { state, index }
   view.add(values, index)
   head.epoch = epoch
-  document.link?.startFromView()
+  document.connection?.startFromView()
   watchAccess(document, view, head.login)
 }

@@ -72,8 +72,8 @@ export class FormSaves {
    */
   waiting = []
   /**
-   * The saves that are in the document's state, but that its link has not taken yet. During a held
-   * gesture, they stay until it ends.
+   * The saves that are in the document's state, but that its connection has not taken yet. During a
+   * held gesture, they stay until it ends.
    * @type {NonNullable<Dispatch['forms']>}
    */
   unsent = []

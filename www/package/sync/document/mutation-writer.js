@@ -100,7 +100,7 @@ export class MutationWriter {
 
   /** @param {Branch} branch It was written while it was outside the document. */
   checkUnsaved(branch) {
-    this.#document?.link?.checks?.afterUnsavedWrite(branch, this.#tree.root)
+    this.#document?.connection?.checks?.afterUnsavedWrite(branch, this.#tree.root)
   }
 
   #take = (data = this.#tree.root.data) => {

@@ -24,10 +24,10 @@ import { EarlyWork } from './early-work.js'
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Attachment } from './attachment.js' */
-/** @import { Call, DocumentLink } from './document-link.js' */
+/** @import { Call, DocumentConnection } from './document-connection.js' */
 /** @import { Form } from './form-saves.js' */
 /** @import { Write } from './mutation-writer.js' */
-/** @typedef {(document: SharedDocument, headStart?: HeadStart) => DocumentLink} Connect */
+/** @typedef {(document: SharedDocument, headStart?: HeadStart) => DocumentConnection} Connect */
 /** @typedef {(document: SharedDocument) => Promise<Connect | undefined>} LoadEngine */
 
 /**
@@ -50,14 +50,6 @@ export const FIRST_STATUS = {
   error: null,
 }
 
-/**
- * Serializes the options that are fixed for a node's lifetime. If they change, the document needs a
- * new node.
- * @param {SharedOptions<any>} options
- */
-const formatOf = ({ merge, local, version, validate, methods }) =>
-  JSON.stringify([merge, local, version, Boolean(validate), Object.keys(methods ?? {})])
-
 /** @type {readonly never[]} */
 const NOBODY = []
 
@@ -77,17 +69,16 @@ export class SharedDocument {
   #loadEngine
   /** @type {Promise<void> | undefined} */ #loading
   /** @type {Connect | undefined} */ #connect
-  /** @type {DocumentLink | undefined} */ link
+  /** @type {DocumentConnection | undefined} */ connection
   /**
    * Set only while the engine is loading.
    * @type {HeadStart | undefined}
    */
   headStart
-  /** The result of `formatOf` for the options that the current or last link was opened with. */
-  #format = ''
   /**
-   * A link that is closing, and the handle that released it last. `#reopen` may take the link back.
-   * @type {{ link: DocumentLink, handle: Handle } | undefined}
+   * A connection that is closing, and the handle that released it last. `#reopen` may take it
+   * back.
+   * @type {{ connection: DocumentConnection, handle: Handle } | undefined}
    */
   #released
   /** @type {SharedStatus['error']} */ #error = null
@@ -99,7 +90,7 @@ export class SharedDocument {
   #earlyPresence
   /**
    * True if the options or defaults have changed, and `#applyDefinition` has not passed them to the
-   * link yet.
+   * connection yet.
    */
   #isRedefined = false
   /** @type {Defaults} */ defaults = []
@@ -123,7 +114,7 @@ export class SharedDocument {
   placeholder
   /**
    * The running `hold` gesture, with the state at its start. Edits during the gesture reach the
-   * link only when it ends.
+   * connection only when it ends.
    * @type {{ base: Slices, end: HeldGesture } | undefined}
    */
   #held
@@ -179,7 +170,7 @@ export class SharedDocument {
     this.initial = withDefaults({}, this.defaults)
     const view = this.firstView
     if (view?.stored) view.stored = withDefaults(view.stored, this.defaults)
-    const keepsState = this.link || this.#held || this.placeholder
+    const keepsState = this.connection || this.#held || this.placeholder
     this.state = withDefaults(keepsState ? this.state : (this.#early?.state ?? {}), this.defaults)
     this.#isRedefined = true
     queueMicrotask(() => this.#applyDefinition())
@@ -188,12 +179,12 @@ export class SharedDocument {
   #applyDefinition() {
     if (!this.#isRedefined) return
     this.#isRedefined = false
-    if (this.link) this.#error = null
+    if (this.connection) this.#error = null
     this.#attempt(() => {
       if (this.#phase !== 'open') return
-      if (this.#format === formatOf(this.options)) return this.link?.updateDefaults()
+      if (this.connection?.fitsOptions()) return this.connection.updateDefaults()
       this.#dropHeld()
-      this.#unlink()
+      this.#disconnect()
       this.#open()
     })
   }
@@ -219,18 +210,18 @@ export class SharedDocument {
   }
 
   /**
-   * Takes the released link back, if its node still has pending changes of the same user. Returns
-   * whether the document is open again.
+   * Takes the released connection back, if its node still has pending changes of the same user.
+   * Returns whether the document is open again.
    */
   #reopen() {
     const released = this.#released
     this.#released = undefined
     if (!released || released.handle.isClosed) return false
-    if (this.#format !== formatOf(this.options) || !released.link.reopen()) return false
-    this.link = released.link
-    if (this.#held) this.link.hold()
+    if (!released.connection.fitsOptions() || !released.connection.reopen()) return false
+    this.connection = released.connection
+    if (this.#held) this.connection.hold()
     this.#phase = 'open'
-    this.#attempt(() => this.link?.updateDefaults())
+    this.#attempt(() => this.connection?.updateDefaults())
     return true
   }
 
@@ -243,7 +234,7 @@ export class SharedDocument {
     this.#phase = 'idle'
     this.#connect = connect ?? this.#connect
     if (connect && (this.#users.size > 0 || this.#early)) this.#attempt(() => this.#open(headStart))
-    if (!this.link) headStart?.socket?.close()
+    if (!this.connection) headStart?.socket?.close()
   }
 
   /** @param {HeadStart} [headStart] */
@@ -253,14 +244,13 @@ export class SharedDocument {
     if (this.options.room && this.#early?.hasLoggedOut) {
       this.#dropEarly(fail('NOT_SENT', 'the user logged out before Conflux had loaded'))
     }
-    this.link = this.#connect?.(this, headStart)
+    this.connection = this.#connect?.(this, headStart)
     this.#phase = 'open'
-    this.#format = formatOf(this.options)
     const early = this.#early
     this.#early = undefined
-    if (this.#held) this.link?.hold()
-    if (this.link) early?.send(this.link, this.defaults)
-    this.link?.startFromView()
+    if (this.#held) this.connection?.hold()
+    if (this.connection) early?.send(this.connection, this.defaults)
+    this.connection?.startFromView()
     if (this.#earlyPresence) call(this.presence.set, this.#earlyPresence)
     this.#earlyPresence = undefined
   }
@@ -277,29 +267,30 @@ export class SharedDocument {
     this.#phase = 'closed'
     this.#dropHeld()
     if (this.#early) this.#dropEarly(this.#error ?? closed())
-    const { link, state, status } = this
-    if (link || user.handle.isClosed) this.#released = link && { link, handle: user.handle }
-    const closing = this.#unlink()
+    const { connection, state, status } = this
+    if (connection || user.handle.isClosed)
+      this.#released = connection && { connection, handle: user.handle }
+    const closing = this.#disconnect()
     // React's Activity releases the document while a component is hidden. Keep the state for when
     // the component is shown again.
-    if (link?.isSameLogin() && status.hasState && !user.handle.isClosed) {
+    if (connection?.isSameLogin() && status.hasState && !user.handle.isClosed) {
       this.state = state
       this.placeholder = 'last state'
     }
     this.notify()
     await closing
-    if (this.#released?.link === link) this.#released = undefined
+    if (this.#released?.connection === connection) this.#released = undefined
   }
 
   /** Drops the state that a released document has kept. */
   forget() {
     if (this.#isInUse || !this.placeholder) return
-    this.#unlink()
+    this.#disconnect()
     this.notify()
   }
 
   get #isInUse() {
-    return this.link || this.#early || this.#held || this.firstView?.stored
+    return this.connection || this.#early || this.#held || this.firstView?.stored
   }
 
   /** Whether a first view would be of use. */
@@ -310,14 +301,14 @@ export class SharedDocument {
   /** @param {Error} error Why the edits of the view are dropped, if no node has them yet. */
   dropFirstView(error) {
     this.#dropHeld()
-    if (this.link) this.link.showOwnState()
+    if (this.connection) this.connection.showOwnState()
     else this.#dropEarly(error)
     this.notify()
   }
 
-  #unlink() {
-    const closing = this.link?.close()
-    this.link = undefined
+  #disconnect() {
+    const closing = this.connection?.close()
+    this.connection = undefined
     this.placeholder = undefined
     this.state = this.initial
     return closing
@@ -369,7 +360,7 @@ export class SharedDocument {
     this.#applyDefinition()
     return new Promise((resolve, reject) => {
       const check = () => {
-        if (this.link) resolve(this.link.node)
+        if (this.connection) resolve(this.connection.node)
         else if (this.#error) reject(this.#error)
         else if (this.#phase === 'closed') reject(closed())
         else return
@@ -382,13 +373,14 @@ export class SharedDocument {
 
   async settled() {
     this.collect()
-    await (this.link ?? this.#released?.link)?.settled()
+    await (this.connection ?? this.#released?.connection)?.settled()
   }
 
   /** Call this before an edit or a perform. */
   #prepare() {
     // A component's children can edit before the component opens the document, and a discarded
-    // component never opens it. So take a released link back now, and release it in a timer.
+    // component never opens it. So take a released connection back now, and release it in a
+    // timer.
     if (this.#phase === 'idle' && this.#handle && this.#reopen())
       setTimeout(this.retain(this.#handle))
     this.#applyDefinition()
@@ -408,11 +400,11 @@ export class SharedDocument {
         this.reject(error, { method, args: args ?? [] })
       })
     if (this.firstView) this.firstView.isEdited = true
-    if (this.link) this.link.perform(request)
+    if (this.connection) this.connection.perform(request)
     else if (this.#error || this.#phase === 'closed')
       request.reject(withApplied(this.#error ?? closed()))
     else (this.#early ??= new EarlyWork()).perform(request)
-    this.link?.refresh()
+    this.connection?.refresh()
     this.notify()
     return performing
   }
@@ -420,7 +412,7 @@ export class SharedDocument {
   /** @param {Form} form */
   save(form) {
     this.collect()
-    if (this.link) this.link.forms.save(form)
+    if (this.connection) this.connection.forms.save(form)
     else if (this.#phase === 'closed') this.reject(closed(), { dropped: [form.dropped] })
     else (this.#early ??= new EarlyWork()).save(form)
     this.notify()
@@ -429,12 +421,14 @@ export class SharedDocument {
   /** @type {Presence} */
   presence = {
     set: (value) =>
-      this.link ? this.link.node.presence.set(value) : void (this.#earlyPresence = value),
+      this.connection
+        ? this.connection.node.presence.set(value)
+        : void (this.#earlyPresence = value),
     update: (changes) =>
-      this.link
-        ? this.link.node.presence.update(changes)
+      this.connection
+        ? this.connection.node.presence.update(changes)
         : this.presence.set({ ...this.#earlyPresence, ...changes }),
-    all: () => this.link?.node.presence.all() ?? NOBODY,
+    all: () => this.connection?.node.presence.all() ?? NOBODY,
   }
 
   /**
@@ -448,7 +442,7 @@ export class SharedDocument {
 
   /** @param {Write} write */
   canStage(write) {
-    return Boolean(this.#held || this.#early || this.link?.canStage(write))
+    return Boolean(this.#held || this.#early || this.connection?.canStage(write))
   }
 
   /** @param {() => Slices} takeChanges Returns all staged writes of one tree. */
@@ -470,7 +464,7 @@ export class SharedDocument {
    */
   #apply(changes, isStaged = false) {
     const before = this.state
-    this.link?.checks?.afterHandler()
+    this.connection?.checks?.afterHandler()
     if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return false
     if (this.#phase === 'closed') {
       this.reject(closed(), { dropped: defaultsOf(changes) })
@@ -484,7 +478,7 @@ export class SharedDocument {
 
   /** @type {(before: Slices, changes: Slices, isStaged?: boolean) => void} */
   #send(before, changes, isStaged) {
-    if (this.link) this.link.edit(before, this.state, isStaged)
+    if (this.connection) this.connection.edit(before, this.state, isStaged)
     else (this.#early ??= new EarlyWork()).edit(changes, this.placeholder && before, isStaged)
   }
 
@@ -497,7 +491,7 @@ export class SharedDocument {
     /** @type {HeldGesture} */
     const end = Object.assign(ending(true), { cancel: ending(false) })
     const held = (this.#held ??= { base: this.state, end })
-    this.link?.hold()
+    this.connection?.hold()
     this.notify()
     return held.end
   }
@@ -515,7 +509,7 @@ export class SharedDocument {
     this.#held = undefined
     if (!isCommit) this.state = base
     else if (changes) this.#send(base, changes)
-    this.link?.resume()
+    this.connection?.resume()
     this.notify()
     return changes
   }
@@ -552,7 +546,7 @@ export class SharedDocument {
     if (held && Object.keys(values).some((key) => held.base[key] !== this.state[key])) return false
     if (held) held.base = { ...held.base, ...values }
     // A handler's edits are sent as one difference, which must not include these values.
-    this.link?.flush()
+    this.connection?.flush()
     this.placeholder = view
     this.state = withDefaults({ ...this.state, ...values }, this.defaults)
     queueMicrotask(() => this.notify())
@@ -564,7 +558,7 @@ export class SharedDocument {
     this.collect()
     // The node orders the keys by their first edit, but the app expects the order of `initial`.
     this.state = withDefaults({ ...this.initial, ...take() }, this.defaults)
-    this.link?.checks?.findMutations()
+    this.connection?.checks?.findMutations()
     this.notify()
   }
 
@@ -573,7 +567,7 @@ export class SharedDocument {
     const status = {
       ...FIRST_STATUS,
       pending: this.#early?.count ?? 0,
-      ...this.link?.status(),
+      ...this.connection?.status(),
       ...(this.#error && { error: this.#error }),
       ...(this.#held && { canUndo: false, canRedo: false }),
     }
@@ -584,11 +578,11 @@ export class SharedDocument {
     const now = [
       this.state,
       this.status,
-      this.link,
+      this.connection,
       this.#phase,
       this.defaults,
-      this.link?.progress,
-      this.link?.host?.announced,
+      this.connection?.progress,
+      this.connection?.host?.announced,
     ]
     if (now.every((value, i) => value === this.#notified[i])) return this.listeners.catchUp()
     this.#notified = now

@@ -23,7 +23,7 @@ import { hasTexts } from './text-history.js'
 import { editOfText, foldedEdit, withTextEdits } from './text-writer.js'
 import { UnsavedWork } from './unsaved-work.js'
 
-/** @import { Dropped, Freshness, Link, Writer, Written } from '../data/change.js' */
+/** @import { Dropped, Freshness, WriteContext, Writer, Written } from '../data/change.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Rules, Scope } from '../data/scope.js' */
@@ -85,7 +85,7 @@ export const neededDefaults = (defaults, edits, committed) => {
 
 /**
  * Whether an edit needs an item that exists only in the predicted result of a pending method.
- * @type {(edits: Edit[], link: Link, defaults?: Defaults) => boolean}
+ * @type {(edits: Edit[], context: WriteContext, defaults?: Defaults) => boolean}
  */
 const dependsOnPrediction = (edits, { committed, prediction }, defaults) => {
   if (!prediction) return false
@@ -233,32 +233,32 @@ export class MergeWriter {
   }
 
   /** @type {Writer['write']} */
-  write(parts, dispatch, { unwritten, fits, isGesture, ...link }) {
+  write(parts, dispatch, { unwritten, fits, isGesture, ...context }) {
     const { before, after, between, isImport, forms, input } = dispatch
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
     const compared = this.#compare(parts, before, after, { between, isImport })
-    const [describe, noteSent] = this.fields?.describer(input, this.input, link.committed) ?? []
+    const [describe, noteSent] = this.fields?.describer(input, this.input, context.committed) ?? []
     const typed = this.input?.to ?? input?.value
     const isTyped = typed ? (/** @type {Cell} */ cell) => cell.value === typed : undefined
     const edits = describe
-      ? withTextEdits(compared, this.#draft, link, describe, isTyped)
+      ? withTextEdits(compared, this.#draft, context, describe, isTyped)
       : compared
     if (fits && !fits(joinRuns(edits))) return undefined
     noteSent?.()
     for (const { name } of changed) this.#shown[name] = after[name]
     if (edits.length === 0) return { names: [], fields: {} }
 
-    if (forms?.length) return this.#apply(edits, { ...link, reportsAll: true })
+    if (forms?.length) return this.#apply(edits, { ...context, reportsAll: true })
 
     const [previous, settlePrevious] = [this.#newest, this.#settleNewest]
     const typing = typingIn(edits)
-    const written = this.#apply(edits, link, isGesture || typing ? this.#draft.state : undefined)
+    const written = this.#apply(edits, context, isGesture || typing ? this.#draft.state : undefined)
     /** @type {Written['fold']} */
     const fold = (earlier, maxBytes) => {
       if (!previous || !isEqual(previous.edits, earlier.edits)) return undefined
       const draft = new Draft(previous.state, this.#parts)
-      const both = this.#foldedEdits(draft, previous.edits, link)
+      const both = this.#foldedEdits(draft, previous.edits, context)
       if (both.some((it) => it.op === 'text' && it.steps.length > MAX_FOLDED_STEPS))
         return undefined
       // The earlier change's padding is no padding once the value after it is gone.
@@ -268,7 +268,7 @@ export class MergeWriter {
       settlePrevious?.()
       written.onSettled?.()
       this.#draft = draft
-      return this.#apply(both, link, previous.state)
+      return this.#apply(both, context, previous.state)
     }
     return { ...written, fold, typing }
   }
@@ -278,31 +278,31 @@ export class MergeWriter {
    * long gesture needs no more of them than a short one.
    * @param {Draft} draft
    * @param {PackedEdit[]} earlier The edits that have been sent from that draft.
-   * @param {Link} link
+   * @param {WriteContext} context
    */
-  #foldedEdits(draft, earlier, link) {
+  #foldedEdits(draft, earlier, context) {
     const parts = this.#parts.filter(({ isSynced }) => isSynced)
     const [before, after] = [draft, this.#draft].map(({ state }) => readParts(parts, state))
-    const context = { draft, newKey: this.#newKey, stepwise: () => this.#draft }
-    const edits = compareParts(parts, before, after, context)
+    const options = { draft, newKey: this.#newKey, stepwise: () => this.#draft }
+    const edits = compareParts(parts, before, after, options)
     if (!this.fields) return edits
     /** @param {Cell} cell */
     const isTyped = (cell) => editOfText(earlier, cell) !== undefined
-    return withTextEdits(edits, draft, link, foldedEdit(earlier, this.#draft), isTyped)
+    return withTextEdits(edits, draft, context, foldedEdit(earlier, this.#draft), isTyped)
   }
 
   /**
    * Applies edits to the draft, and returns them as they are sent.
    * @param {Edit[]} edits
-   * @param {Link & { reportsAll?: boolean }} link
+   * @param {WriteContext & { reportsAll?: boolean }} context
    * @param {Slices} [state] The draft's state, if the next change may be folded into this one.
    * @returns {Written}
    */
-  #apply(edits, link, state) {
+  #apply(edits, context, state) {
     const editor = new Editor(this.#draft)
     const prepared = edits.map((edit) => {
       const cell = this.#draft.find(edit.path)
-      const [form, settle] = cell ? this.#prepare(edit, cell, link) : [edit]
+      const [form, settle] = cell ? this.#prepare(edit, cell, context) : [edit]
       /** @type {Edit} */
       const sent = cell && needsInferredHint(cell) ? { ...form, isInferred: true } : form
       const split = cell ? guardPadding(sent, cell) : [sent]
@@ -315,17 +315,18 @@ export class MergeWriter {
     const names = [...new Set(pathsOf(edits).map(([name]) => `${name}`))]
     const [whole, split] = [prepared.map(({ sent }) => sent), prepared.flatMap((it) => it.split)]
     const maySplit =
-      split.length > whole.length && bytesOf(split) <= (link.maxBytes ?? Infinity) * MAX_SPLIT_SHARE
+      split.length > whole.length &&
+      bytesOf(split) <= (context.maxBytes ?? Infinity) * MAX_SPLIT_SHARE
     const packed = joinRuns(maySplit ? split : whole)
     const onSettled = () => prepared.splice(0).forEach(({ settle }) => settle?.())
     this.#newest = state && { edits: packed, state }
     this.#settleNewest = onSettled
     // Without `bases`, the judge reports every edit whose item it does not find.
     const needsBases =
-      !link.reportsAll &&
+      !context.reportsAll &&
       packed.some(({ op }) => op !== 'delta') &&
-      !dependsOnPrediction(edits, link, this.#model.defaults)
-    const defaults = neededDefaults(this.#model.defaults ?? [], edits, link.committed)
+      !dependsOnPrediction(edits, context, this.#model.defaults)
+    const defaults = neededDefaults(this.#model.defaults ?? [], edits, context.committed)
     const fields = {
       edits: packed,
       ...(needsBases && { bases: pick(this.#bases, names) }),
@@ -334,7 +335,7 @@ export class MergeWriter {
     return { names, fields, onSettled }
   }
 
-  /** @type {(edit: Edit, cell: Cell, link: Link) => [Edit, (() => void)?]} */
+  /** @type {(edit: Edit, cell: Cell, context: WriteContext) => [Edit, (() => void)?]} */
   #prepare(edit, cell, { freshness, isConnected }) {
     if (edit.op !== 'set') return [guarded(edit, undefined, freshness)]
     if (isCounting(edit, cell)) return [countEdit(edit.path, cell.value, edit.value)]

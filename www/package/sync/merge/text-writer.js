@@ -11,7 +11,7 @@ import { splitTyping } from './typed-items.js'
 
 /** @import { Range } from '../../addons/text/ranges.js' */
 /** @import { Baseline } from '../../addons/text/spans.js' */
-/** @import { Link } from '../data/change.js' */
+/** @import { WriteContext } from '../data/change.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Cell } from './cell.js' */
 /** @import { Edit, PackedEdit, SetEdit } from './operations.js' */
@@ -63,16 +63,16 @@ export const foldedEdit = (earlier, result) => (cell, to) => {
  * Replaces each `set` of a text among the edits that are about to be applied to a draft.
  * @param {Edit[]} edits
  * @param {Draft} draft
- * @param {Link} link
+ * @param {WriteContext} context
  * @param {Describe} describe
  * @param {(cell: Cell) => boolean} [isTyped] Whether the user has typed a text of a new item.
  * @returns {Edit[]}
  */
-export const withTextEdits = (edits, draft, link, describe, isTyped) => {
-  const { committed, freshness, isConnected, maxBytes = Infinity } = link
+export const withTextEdits = (edits, draft, context, describe, isTyped) => {
+  const { committed, freshness, isConnected, maxBytes = Infinity } = context
   // Offline, others may edit more than the history keeps, and the judge then needs the author's
   // text. A character has up to three bytes, and each pending edit may have a copy.
-  let room = isConnected ? 0 : (link.maxBytes ?? 0) / 4 / 3
+  let room = isConnected ? 0 : (context.maxBytes ?? 0) / 4 / 3
   /** @type {(edit: SetEdit, cell: Cell) => Edit | Edit[]} */
   const asTextEdit = (edit, cell) => {
     const [from, baseline] = [cell.value ?? '', baselineAt(cell, committed)]

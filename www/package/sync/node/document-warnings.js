@@ -1,31 +1,14 @@
 // Finds the likely mistakes in a document's options and values. They are only warnings, because
 // apps that were written for earlier releases must keep running.
 import { isCollection } from '../../common/is-collection.js'
-import { NODE_OPTIONS, describe } from '../../common/options.js'
+import { describe } from '../../common/options.js'
+import { knownOptions } from '../data/document-options.js'
 import { KINDS } from '../data/parts.js'
 import { enter, enterItem, kindOf, pathOf } from '../data/scope.js'
 import { MAX_DEPTH, isContainer, isPlain, own } from '../data/values.js'
 
 /** @import { Kind, Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
-
-/** The options that a document does not pass to its node. */
-export const OWN_OPTIONS = [
-  'name',
-  'room',
-  'initial',
-  'merge',
-  'local',
-  'methodsOnly',
-  'undo',
-  'conflux',
-  'firstView',
-  'onRejected',
-  'onUnshared',
-]
-export const OPTIONS = [...OWN_OPTIONS, 'validate', 'allowImport', ...NODE_OPTIONS].filter(
-  (name) => name !== 'reduce',
-)
 
 /**
  * How many characters must be added, removed, replaced or swapped to turn one word into another.
@@ -59,10 +42,10 @@ const checkOption = (name, value) => {
   if (value === undefined) return []
   if (['validate', 'migrate'].includes(name) && typeof value !== 'function')
     return [`\`${name}\` must be a function, and is ${describe(value)}`]
-  if (OPTIONS.includes(name)) return []
+  if (knownOptions().includes(name)) return []
   if (name === 'reduce')
     return ['a document ignores `reduce`: let each method return the keys that change']
-  const meant = closest(name, OPTIONS, name.length / 2)
+  const meant = closest(name, knownOptions(), name.length / 2)
   const hint = meant ? `: did you mean \`${meant}\`?` : ''
   return [`a document has no option \`${name}\`, so it is ignored${hint}`]
 }

@@ -25,7 +25,7 @@ import { withoutNeighbors } from '../merge/undo-places.js'
 import { applyChange, invertChange } from '../patches/patch-change.js'
 import { createJudge } from './judge.js'
 
-/** @import { Folder } from '../../common/builtin.js' */
+/** @import { Inverter } from '../../common/builtin.js' */
 /** @import { Options } from '../../types/index.js' */
 /** @import { NodeOptions, SharingOptions } from '../../types/stores.js' */
 /** @import { Writer } from '../data/change.js' */
@@ -103,8 +103,8 @@ const invert = (action, before) => {
   return inverse ? ['dispatch', [inverse]] : null
 }
 
-/** @type {(committed: () => Slices) => Folder} */
-const createFolder = (committed) => {
+/** @type {(committed: () => Slices) => Inverter} */
+const createInverter = (committed) => {
   const texts = new TextUndo(committed)
   return {
     follow: (action, before, isOwn) => hasEdits(action) && texts.follow(action, before, isOwn),
@@ -126,7 +126,7 @@ const createFolder = (committed) => {
 
 /** `invert` for `createUndo`. */
 export const invertSync = /* @__PURE__ */ withTraits(/* @__PURE__ */ withoutCopy(invert), {
-  createFolder,
+  createInverter,
 })
 
 /**

@@ -6,16 +6,17 @@ import { HEAD_START } from '../../common/channel.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
 import { loginStamp } from '../../common/login.js'
 import { afterOthers } from '../../common/schedule.js'
+import { warnOnce } from '../../common/warn-once.js'
 import { Connection } from '../connection/connection.js'
-import { warnOnce } from '../connection/link.js'
 import { UNDO, withAppPaths } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
 import { differenceOf } from '../data/difference.js'
+import { FIXED_OPTIONS, passedOptions } from '../data/document-options.js'
 import { getIn, isContainer, pick } from '../data/values.js'
 import { userOf } from '../node/document-methods.js'
 import { documentModel, storedDefaults } from '../node/document-model.js'
-import { OPTIONS, OWN_OPTIONS, optionWarnings } from '../node/document-warnings.js'
+import { optionWarnings } from '../node/document-warnings.js'
 import { invertSync } from '../node/node-options.js'
 import { DevelopmentChecks } from './development-checks.js'
 import { DocumentLoad } from './document-load.js'
@@ -56,8 +57,7 @@ const nodeOptionsOf = (given, headStart) => {
   const { name, room, channel } = given
   const options = { ...given }
   for (const option of Object.keys(options))
-    if (OWN_OPTIONS.includes(option) || !OPTIONS.includes(option))
-      Reflect.deleteProperty(options, option)
+    if (!passedOptions().includes(option)) Reflect.deleteProperty(options, option)
   if (room !== undefined)
     return { ...options, channel: { ...channel, room, [HEAD_START]: headStart } }
   return { ...options, cluster: name, channel: channel ?? { name: 'broadcast' } }
@@ -79,12 +79,23 @@ const credentialsOf = ({ channel }) => {
   return [...functions, globalThis.document && loginStamp()]
 }
 
+/**
+ * Serializes the options that are fixed for a node's lifetime. If they change, the document needs a
+ * new node. Only the presence of a function counts, because a node always calls the latest one.
+ * @param {SharedOptions<any>} options
+ */
+const formatOf = (options) => {
+  const fixed = FIXED_OPTIONS.map((name) => options[name])
+  return JSON.stringify(fixed, (_, it) => typeof it === 'function' || it)
+}
+
 /** @type {(entry: Dropped) => { path: string[], value: any }} */
 const withAppPath = ({ path, value }) => ({ path: path.slice(1), value })
 
-export class DocumentLink {
+export class DocumentConnection {
   #document
   #credentials
+  #format
   #connection
   #warnOnce = warnOnce()
   /** @type {(message: string, topic?: string) => void} */
@@ -143,6 +154,7 @@ export class DocumentLink {
     const notify = () => document.notify()
     this.#document = document
     this.#credentials = credentialsOf(document.options)
+    this.#format = formatOf(document.options)
     this.#converter = new Converter(model.parts)
     if (isDevelopment())
       this.checks = new DevelopmentChecks(
@@ -273,7 +285,7 @@ export class DocumentLink {
 
   refresh() {
     this.#isRefreshing = true
-    this.#connection.diverge()
+    this.#connection.resync()
     this.#endFirstView()
     this.#isRefreshing = false
   }
@@ -343,6 +355,11 @@ export class DocumentLink {
   #updatePending = () => {
     if (this.#connection.standIn) this.#endFirstView()
     if (this.#pending !== this.#shownPending) this.#document.notify()
+  }
+
+  /** Whether the node was created with the fixed options that the document has now. */
+  fitsOptions() {
+    return this.#format === formatOf(this.#document.options)
   }
 
   updateDefaults() {
@@ -425,7 +442,7 @@ export class DocumentLink {
 
   /**
    * Cancels `close()` if the user is the same and the node is still finishing its pending changes.
-   * Returns whether the link is open again.
+   * Returns whether the connection is open again.
    */
   reopen() {
     const credentials = credentialsOf(this.#document.options)

@@ -2,6 +2,7 @@
 // replaced, and warnings.
 import { isDevelopment } from '../../common/development.js'
 import { invalid } from '../../common/options.js'
+import { warnOnce } from '../../common/warn-once.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { isContainer } from '../data/values.js'
@@ -20,27 +21,15 @@ import { leaveRooms } from './store-record.js'
 const namesOf = ({ parts }) => JSON.stringify(parts.map(({ name, isSynced }) => [name, isSynced]))
 
 /**
- * Returns a function that logs a warning once for each `topic`.
- * @returns {Host['warn']}
- */
-export const warnOnce = () => {
-  const warned = new Set()
-  return (message, topic = message) => {
-    if (!warned.has(topic)) console.warn(`conflux: ${message}`)
-    warned.add(topic)
-  }
-}
-
-/**
- * Links a store to a cluster or room. `connect` can switch to another one later. Call `start` once
- * the store exists.
+ * Connects a store to a cluster or room. `connect` can switch to another one later. Call `start`
+ * once the store exists.
  * @param {Conflux} conflux
  * @param {StoreOptions & { autoConnect?: boolean }} options
  * @param {(options: StoreOptions) => [Model, StoreOptions]} split Returns the model
  *   and the node's options.
  * @param {Omit<Host, 'warn'>} store
  */
-export const createLink = (conflux, { autoConnect = true, ...options }, split, store) => {
+export const bindStore = (conflux, { autoConnect = true, ...options }, split, store) => {
   if (typeof conflux !== 'function') throw invalid('`conflux` is required')
   const warn = warnOnce()
   /** @type {Host} */
@@ -72,7 +61,7 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
    * @type {(before: Slices, after: Slices, label: string) => void}
    */
   const checkEdit = (before, after, label) => {
-    const { parts } = link.connection.model
+    const { parts } = binding.connection.model
     const isEdit = parts.some(
       ({ name, scope }) =>
         name in before && name in after && !isEqual(before[name], after[name], scope),
@@ -95,21 +84,21 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
     }
   }
 
-  const link = {
+  const binding = {
     connection: new Connection(split(options)[0], host, true),
     warn,
-    start: () => autoConnect && link.controls.connect(),
+    start: () => autoConnect && binding.controls.connect(),
     /** @type {(before: Slices, after: Slices, label: string, action?: Action) => void} */
     edit(before, after, label, action) {
-      link.connection.edit(before, after, label, action)
-      if (checksEdits && !link.connection.closed) checkEdit(before, after, label)
+      binding.connection.edit(before, after, label, action)
+      if (checksEdits && !binding.connection.closed) checkEdit(before, after, label)
     },
     /** Disconnects, and hides what the browser has stored of this store's rooms. */
     logout() {
-      link.connection.flush()
-      const left = leaveRooms(conflux, [...nodes], link.connection.model)
+      binding.connection.flush()
+      const left = leaveRooms(conflux, [...nodes], binding.connection.model)
       nodes.clear()
-      link.connection.close(left)
+      binding.connection.close(left)
       host.changed([])
     },
     /**
@@ -119,10 +108,10 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
     controls: {
       node: undefined,
       undo: undefined,
-      gesture: () => link.connection.gesture(),
+      gesture: () => binding.connection.gesture(),
       /** @param {Partial<StoreOptions & { channel: ChannelOptions }>} [changes] */
       connect(changes = {}) {
-        const old = link.connection
+        const old = binding.connection
         // A room has no `cluster`.
         const merged = {
           ...options,
@@ -142,19 +131,19 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
         Object.assign(this, { node: next.node, undo: next.undo })
         nodes.add(/** @type {StoreNode<any>} */ (next.node))
         if (next !== old) {
-          link.controls.disconnect().then(() => old.node && nodes.delete(old.node))
-          link.connection = next
+          binding.controls.disconnect().then(() => old.node && nodes.delete(old.node))
+          binding.connection = next
         }
         return /** @type {StoreNode<any>} */ (next.node)
       },
       disconnect() {
-        const closed = link.connection.close()
+        const closed = binding.connection.close()
         host.changed([])
         return closed
       },
       /** @param {Slices | undefined} state */
-      importState: (state) => link.connection.import(state),
+      importState: (state) => binding.connection.import(state),
     },
   }
-  return link
+  return binding
 }
