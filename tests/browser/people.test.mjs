@@ -1,12 +1,12 @@
 // Cursors and avatars in plain HTML with a plain node, under a Content Security Policy.
 import assert from 'node:assert/strict'
 import { after, it } from 'node:test'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { packageDir, snippets } from '../node/support.mjs'
 import { listening } from '../relay/app-server.mjs'
 import { startConnection } from './connection.mjs'
 import { serve } from './static.mjs'
-import { launch, openContext, openPage } from './support.mjs'
+import { openReducedMotion } from './reduced-motion.mjs'
+import { eventually, launch, openContext, openPage } from './support.mjs'
 
 const [[recipe], [restyled, onTop]] = await Promise.all(
   ['js', 'css'].map((it) => snippets('docs/presence.md', it)),
@@ -36,6 +36,10 @@ const origin = await serve({ after }, packageDir, {
   '/1.svg': as('image/svg+xml', '<svg xmlns="http://www.w3.org/2000/svg"/>'),
   '/store.js': `import conflux from './browser.js'
     addEventListener('securitypolicyviolation', (event) => reportError(new Error(event.violatedDirective)))
+    globalThis.findAll = (selector, root = document) => [
+      ...root.querySelectorAll(selector),
+      ...[...root.querySelectorAll('*')].flatMap((it) => (it.shadowRoot ? findAll(selector, it.shadowRoot) : [])),
+    ]
     const { url, user } = Object.fromEntries(new URLSearchParams(location.search))
     const tabs = { cluster: 'c', channel: { name: 'broadcast' } }
     const place = url ? { channel: { url, room: 'r', headers: { user } } } : tabs
@@ -48,24 +52,38 @@ const origin = await serve({ after }, packageDir, {
 const browser = await launch()
 after(() => browser.close())
 
+// WebKit's driver has no locators, so these use the page's `findAll`, which enters shadow roots.
+const allOf = (selector) => `(globalThis.findAll?.(${JSON.stringify(selector)}) ?? [])`
+const readAll = (page, selector, read) => page.evaluate(`${allOf(selector)}.map(${read})`)
+const hasCount = (page, selector, count) =>
+  eventually(page, `${allOf(selector)}.length === ${count}`)
+const readOne = async (page, selector, read) => {
+  await hasCount(page, selector, 1)
+  return (await readAll(page, selector, read))[0]
+}
+const addStyle = (page, href) =>
+  page.evaluate(`new Promise((resolve) => document.head.append(
+    Object.assign(document.createElement('link'), { rel: 'stylesheet', href: '${href}', onload: () => resolve() })
+  ))`)
+
 const open = async (context, query = '') => {
   const page = await openPage(context, `${origin}/?${query}`)
-  await page.waitForSelector('[part~=own]')
+  await hasCount(page, '[part~=own]', 1)
   return page
 }
-const openTwo = async (t) => {
-  const context = await openContext(t, browser)
-  const first = await open(context)
+const openTwo = async (t, context = openContext(t, browser)) => {
+  const first = await open(await context)
   // Like a duplicated tab, it starts with the first one's sessionStorage.
   const [second] = await Promise.all([
-    context.waitForEvent('page'),
+    first.waitForEvent('popup'),
     first.evaluate('void open(location)'),
   ])
   second.on('pageerror', assert.fail)
-  await second.waitForSelector('[part~=own]')
+  await hasCount(second, '[part~=own]', 1)
   return [first, second]
 }
-const boxOf = (page, selector) => page.locator(selector).boundingBox()
+const boxOf = (page, selector) =>
+  readOne(page, selector, (it) => it.getBoundingClientRect().toJSON())
 
 /** Waits until the only cursor is so far from the top left of an element. */
 const pointsAt = async (page, selector, [dx, dy] = [0, 0]) => {
@@ -76,21 +94,20 @@ const pointsAt = async (page, selector, [dx, dy] = [0, 0]) => {
     await page.evaluate('new Promise(requestAnimationFrame)')
   }
 }
-const noCursor = (page) => page.waitForSelector('[part=cursor]', { state: 'detached' })
+const noCursor = (page) => hasCount(page, '[part=cursor]', 0)
 const avatarsIn = async (page, count) => {
-  const avatars = page.locator('[part~=avatar]')
-  await avatars.nth(count - 1).waitFor()
-  await avatars.nth(count).waitFor({ state: 'detached' })
-  return avatars.evaluateAll((all) =>
-    all.map((it) => `${it.title}: ${getComputedStyle(it).backgroundColor}`).sort(),
-  )
+  await hasCount(page, '[part~=avatar]', count)
+  const describe = (it) => `${it.title}: ${getComputedStyle(it).backgroundColor}`
+  return (await readAll(page, '[part~=avatar]', describe)).sort()
 }
+const glideOf = (page) =>
+  readOne(page, '[part=cursor]', (it) => getComputedStyle(it).transitionDuration)
 
 it('a cursor stays on its content through layout, scrolling and zoom, and leaves', async (t) => {
   const [ann, bob] = await openTwo(t)
-  await ann.evaluate("scrollTo(0, 60); document.querySelector('main').scrollTop = 400")
+  await ann.evaluate("scrollTo(0, 60), document.querySelector('main').scrollTop = 400")
   await bob.evaluate(
-    "document.body.style.margin = '90px'; document.querySelector('main').scrollTop = 300",
+    "document.body.style.margin = '90px', document.querySelector('main').scrollTop = 300",
   )
   const { x, y } = await boxOf(ann, 'b')
   await ann.mouse.move(x, y)
@@ -102,26 +119,30 @@ it('a cursor stays on its content through layout, scrolling and zoom, and leaves
   await pointsAt(bob, 'p', [185, 1500])
   assert.equal(await bob.evaluate("document.querySelector('main').scrollHeight"), 1020)
 
-  const duration = () => bob.$eval('[part=cursor]', (it) => getComputedStyle(it).transitionDuration)
-  assert.equal(await duration(), '0.08s')
-  await bob.emulateMedia({ reducedMotion: 'reduce' })
-  assert.equal(await duration(), '0s')
+  assert.equal(await glideOf(bob), '0.08s')
   await ann.mouse.move(x, 5)
   await noCursor(bob)
   await ann.mouse.move(x, y)
-  await bob.waitForSelector('[part=cursor]', { state: 'attached' })
+  await hasCount(bob, '[part=cursor]', 1)
   await ann.evaluate("widget.update({ of: node, area: 'sidebar' })")
   await noCursor(bob)
   await bob.evaluate("widget.update({ of: node, area: 'sidebar' })")
-  await bob.waitForSelector('[part=cursor]', { state: 'attached' })
+  await hasCount(bob, '[part=cursor]', 1)
   await ann.evaluate('widget.destroy()')
   await noCursor(bob)
+})
+
+it('a cursor does not glide for a user who prefers reduced motion', async (t) => {
+  const [ann, bob] = await openTwo(t, openReducedMotion(t))
+  const { x, y } = await boxOf(ann, 'p')
+  await ann.mouse.move(x + 10, y + 10)
+  assert.equal(await glideOf(bob), '0s')
 })
 
 /** Two pages in which `p` is a scrolling child. Ann points at `b` inside it. */
 const openPanels = async (t) => {
   const [ann, bob] = await openTwo(t)
-  for (const page of [ann, bob]) await page.addStyleTag({ url: '/panel.css' })
+  for (const page of [ann, bob]) await addStyle(page, '/panel.css')
   const { x, y } = await boxOf(ann, 'b')
   await ann.mouse.move(x, y)
   await pointsAt(bob, 'b')
@@ -181,21 +202,23 @@ for (const [how, code] of [
 
 it("the guide's z-index, a modal dialog and a popover are above the content and its cursors", async (t) => {
   const { bob } = await openPanels(t)
-  await bob.evaluate(`window.dialog = document.createElement('dialog')
-    document.querySelector('header').append(Object.assign(dialog, { className: 'dialog' }))
-    dialog.append('Create a board')`)
+  await bob.evaluate(() => {
+    const fields = { id: 'dialog', className: 'dialog', textContent: 'Create a board' }
+    const { document } = globalThis
+    document.querySelector('header').append(Object.assign(document.createElement('dialog'), fields))
+  })
   const isOnTop = (code) =>
-    bob.evaluate(`{
+    bob.evaluate(`(() => {
       ${code}
       const { x, y } = dialog.getBoundingClientRect()
-      document.elementFromPoint(x + 5, y + 5) === dialog
-    }`)
+      return document.elementFromPoint(x + 5, y + 5) === dialog
+    })()`)
   assert.equal(await isOnTop('dialog.show()'), false)
   // Now the hit test finds the cursors too.
   await bob.evaluate("document.querySelector('conflux-cursors').style.pointerEvents = 'auto'")
   assert.ok(await isOnTop('dialog.close(); dialog.showModal()'))
   assert.ok(await isOnTop("dialog.close(); dialog.popover = 'auto'; dialog.showPopover()"))
-  await bob.addStyleTag({ url: '/on-top.css' })
+  await addStyle(bob, '/on-top.css')
   assert.ok(await isOnTop('dialog.popover = null; dialog.show()'))
 })
 
@@ -216,8 +239,8 @@ it('a guest keeps a generated name, a color and one cursor through an outage and
 
   const name = '<img src=x onerror=alert(1)>'
   await ann.evaluate(`node.presence.update({ name: '${name}', color: 'url(x)' })`)
-  await bob.getByText(name).waitFor()
-  assert.equal(await bob.$eval('[part~=own]', (it) => getComputedStyle(it).borderRadius), '8px')
+  await eventually(bob, `${allOf('[part=cursor]')}[0]?.textContent.includes('${name}')`)
+  assert.equal(await readOne(bob, '[part~=own]', (it) => getComputedStyle(it).borderRadius), '8px')
   await ann.evaluate("node.presence.set({ name: {}, color: [], 'conflux:cursor': 'xy' })")
   await noCursor(bob)
 })
@@ -234,8 +257,8 @@ it("another user's color may be a theme's variable, and never loads an image", a
     ['color-mix(in srgb, teal, hsl(calc(10 * (2 + 3)) 50% 50%))', /^color-mix/],
   ].entries()) {
     await ann.evaluate((it) => globalThis.node.presence.update(it), { name: `Ann ${i}`, color })
-    const avatar = bob.locator(`[part=avatar][title="Ann ${i}"]`)
-    assert.match(await avatar.evaluate((it) => it.style.getPropertyValue('--color')), expected)
+    const avatar = `[part=avatar][title="Ann ${i}"]`
+    assert.match(await readOne(bob, avatar, (it) => it.style.getPropertyValue('--color')), expected)
   }
 })
 
@@ -254,11 +277,14 @@ it('two users with one name have two avatars, and a user with two tabs has one',
     const all = globalThis.node.presence.all().filter(({ profile }) => profile)
     return all.length === 3 && all.some(({ value }) => value.name)
   })
-  await other.locator('[part=avatar] img').waitFor()
+  const pictures = (part) =>
+    `${allOf(`[part${part}] img`)}.filter((it) => it.checkVisibility({ visibilityProperty: true }))`
+  await eventually(other, `${pictures('=avatar')}.length === 1`)
   const avatars = await avatarsIn(other, 2)
   assert.equal(new Set(avatars).size, 2)
   assert.ok(avatars.every((it) => it.startsWith('Alex: ')))
-  assert.ok(await other.isHidden('[part~=own] img'), 'a missing picture leaves the initials')
+  // A missing picture leaves the initials.
+  await eventually(other, `${pictures('~=own')}.length === 0`)
 })
 
 it('avatars stay during a short reconnect, and leave after a longer outage', async (t) => {
@@ -274,13 +300,13 @@ it('avatars stay during a short reconnect, and leave after a longer outage', asy
   const inBoth = (run) => Promise.all(pages.map(run))
   const presenceHas = async (count) => {
     for (const page of pages) {
-      while ((await page.evaluate('node.presence.all().length')) !== count) await sleep(10)
+      await eventually(page, `node.presence.all().length === ${count}`)
       await page.evaluate('new Promise(requestAnimationFrame)')
     }
   }
-  await inBoth((page) => page.waitForSelector('[part=avatar]:is([title=Ann], [title=Bob])'))
-  const others = await inBoth((page) => page.$('[part=avatar]'))
-  const areShown = () => Promise.all(others.map((it) => it.evaluate((it) => it.isConnected)))
+  await inBoth((page) => hasCount(page, '[part=avatar]:is([title=Ann], [title=Bob])', 1))
+  await inBoth((page) => readAll(page, '[part=avatar]', (it) => void (globalThis.other = it)))
+  const areShown = () => inBoth((page) => page.evaluate('other.isConnected'))
   // The test decides when the timers of the avatars fire, so that a slow machine cannot fail it.
   await inBoth((page) =>
     page.evaluate(() => {

@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process'
 import { EventEmitter, once } from 'node:events'
 import { readdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { Script } from 'node:vm'
 import { freePort } from '../node/support.mjs'
 import { recordEvents, toEvent } from './page-events.mjs'
 
@@ -14,16 +15,27 @@ const KEYS = {
   ArrowLeft: '\uE012', ArrowUp: '\uE013', ArrowRight: '\uE014', ArrowDown: '\uE015', Delete: '\uE017', Escape: '\uE00C',
 }
 
-/** Runs in the page: evaluates an expression, or calls a function with an argument. Returns the value or the error. */
-const script = `
+/** Runs in the page: reports the result of `run`, or its error, and the recorded events. */
+const report = `(run, resolve) => {
   const takeEvents = (${recordEvents})()
-  const done = (result) => arguments[arguments.length - 1]({ ...result, events: takeEvents() })
-  const [source, isFunction, arg] = arguments
-  const run = async () => {
-    const value = (0, eval)(isFunction ? '(' + source + ')' : source)
-    return isFunction ? value(arg) : value
+  const done = (result) => resolve({ ...result, events: takeEvents() })
+  run().then((value) => done({ value }), (error) => done({ error: String(error) + (error?.stack ?? '') }))
+}`
+
+const isExpression = (source) => {
+  try {
+    // In parentheses, a block that starts a script would be read as an object.
+    return !source.trimStart().startsWith('{') && Boolean(new Script(`(${source}\n)`))
+  } catch {
+    return false
   }
-  run().then((value) => done({ value }), (error) => done({ error: String(error) + (error?.stack ?? '') }))`
+}
+
+/** The script for `evaluate`. A page's Content Security Policy may forbid `eval`, so only statements use it. */
+const scriptOf = (source) => {
+  const code = isExpression(String(source)) ? `(${source}\n)` : `(0, eval)(${JSON.stringify(String(source))})`
+  return `(${report})(async () => ${code}${typeof source === 'function' ? '(arguments[0])' : ''}, arguments[1])`
+}
 
 /** Calls `attempt` until its result is truthy, and returns that. */
 const poll = async (what, attempt) => {
@@ -183,8 +195,7 @@ class Page extends EventEmitter {
   }
 
   async evaluate(source, arg) {
-    const isFunction = typeof source === 'function'
-    const args = [String(source), isFunction, arg ?? null]
+    const [script, args] = [scriptOf(source), [arg ?? null]]
     const { value, error, events } = await this.#command('POST', '/execute/async', { script, args })
     // As in Playwright, what a listener throws is uncaught. `waitForFunction` would swallow it.
     for (const event of events.map(toEvent)) {

@@ -107,6 +107,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/files.",
     "browser/files-showing.",
     "browser/own-server.",
+    "browser/people.",
     "packaging/editors.",
     "packaging/fields.",
     "packaging/card-text.",
