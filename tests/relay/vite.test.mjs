@@ -11,11 +11,13 @@ import { freePort } from '../node/support.mjs'
 import { block, listening, project, relaysOf, requestToken, visitor } from './app-server.mjs'
 import { eventually, start } from './support.mjs'
 
-const SERVER = `import { methods, reduce } from './app.js'
+const SERVER = `import { deleteRoom } from 'conflux-wasm/server'
+  import { methods, reduce } from './app.js'
   const authorize = ({ headers }, room, devUser) => ({ sub: devUser ?? headers.cookie, role: 'write' })
   export default { methods, reduce, authorize, data: 'stored' }
   export const routes = (server) => async ({ url }, response, next) =>
-    url === '/ready' ? response.end(await (await server.fetch('/readyz')).text()) : next()`
+    url === '/ready' ? response.end(await (await server.fetch('/readyz')).text())
+    : url === '/delete' ? response.end(await deleteRoom(server, 'gone')) : next()`
 
 const startVite = async (t, command, files) => {
   const cwd = realpathSync(
@@ -122,6 +124,10 @@ describe('the Vite plugin', { skip: needsUnix, timeout: 180_000 }, () => {
     await vite.logged(/Users: .*\?conflux-user=ann .*\?conflux-user=bob/)
     assert.equal(subjectOf(await requestToken(vite.site, {}, 'room=r&user=bob')), 'bob')
     assert.equal(await (await fetch(`${vite.site}/ready`)).text(), 'ok\n')
+    await fetch(`${vite.site}/delete`)
+    await assert.rejects(visitor(t, vite.site, 'ann', { room: 'gone' }).ready, {
+      code: 'ROOM_DELETED',
+    })
     await visitor(t, vite.site, 'ann').perform('add', ['PRIVATE'])
     const key = readFileSync(path.join(vite.data, 'relay.key'), 'utf8')
     for (const name of [

@@ -241,13 +241,18 @@ const FIRST_VIEW_FILE = {
 
 const NEW_FUNCTIONS = {
   reason: 'a list has grown',
-  why: 'There are the functions `fromAtoms` and `saveChanges`.',
+  why: 'There are the functions `fromAtoms`, `saveChanges`, `deleteRoom` and `revokeAccess`.',
   patch: [
     [
       'node/package',
       'assert.deepEqual(JSON.parse(out), pinned)',
-      `for (const [entry, name] of [['react', 'fromAtoms'], ['shared', 'saveChanges']]) {
-        pinned['conflux-wasm/' + entry]?.push(name)
+      `for (const [entry, ...names] of [
+        ['react', 'fromAtoms'],
+        ['shared', 'saveChanges'],
+        ['server', 'deleteRoom', 'revokeAccess'],
+        ['backend', 'deleteRoom', 'revokeAccess'],
+      ]) {
+        pinned['conflux-wasm/' + entry]?.push(...names)
         pinned['conflux-wasm/' + entry]?.sort()
       }
       assert.deepEqual(JSON.parse(out), pinned)`,

@@ -1,12 +1,13 @@
 // The typed client, and the first view.
 import conflux, { type FirstView } from 'conflux-wasm'
-import { connectServer } from 'conflux-wasm/backend'
+import { connectServer, deleteRoom } from 'conflux-wasm/backend'
 import { useConflux, useNode, useShared, withFirstView } from 'conflux-wasm/react'
 import {
   type Server,
   type ServerConfig,
   type ServerOptions,
   createServer,
+  revokeAccess,
 } from 'conflux-wasm/server'
 import { createShared } from 'conflux-wasm/shared'
 import * as vue from 'conflux-wasm/vue'
@@ -41,6 +42,10 @@ for (const rooms of [server, remote]) {
   await rooms.perform('r', 'add', ['1'])
   // @ts-expect-error: not a user's role.
   await rooms.token('r', { sub: 1, role: 'judge' })
+  ;(await deleteRoom(rooms, 'r', { timeout: 1_000 })) satisfies void
+  ;(await revokeAccess(rooms, 'r', 1)) satisfies void
+  // @ts-expect-error: the user is missing.
+  await revokeAccess(rooms, 'r')
 }
 // @ts-expect-error: no such method.
 await server.perform('r', 'remove')

@@ -24,3 +24,4 @@ export const connectServer = (options) => {
     toState: (json) => toAppState(json, options),
   })
 }
+export { deleteRoom, revokeAccess } from '../server/client.js'

@@ -7,4 +7,5 @@ import conflux from './node.cjs'
 export const serveRooms = (/** @type {any} */ options) => new Service(conflux, options)
 /** @param {any} options */
 export const createServer = (options) => AppServer.start(conflux, options)
+export { deleteRoom, revokeAccess } from '../server/client.js'
 export { signToken } from '../server/sign.js'

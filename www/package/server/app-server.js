@@ -12,7 +12,7 @@ import { OWN_OPTIONS, covers, readOptions } from './app-options.js'
 import { toAppState } from './app-state.js'
 import { attach } from './attach.js'
 import { ChildRelay, relayError, storeKey } from './child-relay.js'
-import { createClient } from './client.js'
+import { CALLS, createClient } from './client.js'
 import { Gateway } from './gateway.js'
 import { fetchDirectly, socketClassFor } from './loopback.js'
 import { forExpress, forFastify } from './mount.js'
@@ -111,7 +111,7 @@ export class AppServer {
         const { authorization } = Object(init.headers)
         return view({ authorization, query: new URLSearchParams(query), signal: init.signal })
       },
-      sign: (claims) => this.#sign(claims),
+      sign: (claims, issuedAt) => this.#sign(claims, issuedAt),
       profile: (user, room) => options.profile?.(user, room),
       toState: (json, room) => toAppState(json, serviceOf(room) ?? {}),
     })
@@ -120,11 +120,12 @@ export class AppServer {
     this.perform = client.perform
     this.listFiles = client.listFiles
     this.removeUnusedFiles = client.removeUnusedFiles
+    Reflect.set(this, CALLS, client[CALLS])
     this.gateway = new Gateway({
       ...options,
       allowsDevUsers,
       serves,
-      sign: client.token,
+      sign: client[CALLS].token,
       locate: (route) => this.#locate(route),
       fetch: views.fetch,
       view,
@@ -258,10 +259,13 @@ export class AppServer {
     return this.#options.services.map((own) => /** @type {ServeOptions} */ ({ ...own, ...common }))
   }
 
-  /** @param {object} claims */
-  #sign(claims) {
+  /**
+   * @param {object} claims
+   * @param {number} [issuedAt]
+   */
+  #sign(claims, issuedAt) {
     this.#signer ??= signerFor({ ...this.#options, key: this.#key })
-    return this.#signer(claims)
+    return this.#signer(claims, issuedAt)
   }
 
   /**

@@ -5,16 +5,24 @@ import { fail, withApplied } from '../common/errors.js'
 import { toJson } from '../common/json.js'
 import { badArgument, checkNames, invalidArgument } from '../common/options.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
+import { isUserId } from './sign.js'
 
 /** @import * as api from '../types/backend.js' */
 /**
  * @typedef {object} Backend
  * @property {(route: string, init: RequestInit) => Promise<Response>} fetch
- * @property {(claims: object) => string} sign
+ * @property {(claims: object, issuedAt?: number) => string} sign
  * @property {(room: string) => boolean} [serves]
  * @property {(user: any, room: string) => unknown} profile
  * @property {(json: any, room: string) => unknown} toState
  */
+/**
+ * @typedef {object} Calls
+ * @property {(room: string, user: any, issuedAt?: number) => Promise<string>} token
+ * @property {(room: string, options: api.RetryOptions) => Promise<void>} deleteRoom
+ * @property {(room: string, sub: unknown, options: api.RetryOptions) => Promise<void>} revokeAccess
+ */
+/** @typedef {api.Rooms<any, any> & { [CALLS]: Calls }} Client */
 
 /** The default and the relay's limit, in ms. */
 const [TIMEOUT, MAX_TIMEOUT] = [10_000, 60_000]
@@ -25,12 +33,19 @@ const TRANSIENT = ['RELAY', 'RUNNING', 'STORAGE_FAILED']
 const BAD_TOKEN =
   "the token is invalid: `key` must be exactly the server's, without the quotes of an env file. If it is, compare `kid`, `audience`, `issuer` and the clocks"
 const SERVICE = { sub: 'conflux-service' }
+/** How the relay's answers begin. Anything else is from the app, such as its `index.html`. */
+const ANSWER = /^\{("(state|view|action|files|removed|index|revokedAt)"|\})/
+/**
+ * The key of a client's calls that are not in the interface `Rooms`. It is global, because an app
+ * can load several copies of this module: each entry has one, for `import` and for `require`.
+ */
+export const CALLS = Symbol.for('conflux.calls')
 
 /** @param {Response} response */
 const readAnswer = async (response) => {
   const { ok, status, url } = response
   const text = await response.text()
-  if (ok && /^\{("state"|"view"|"action"|"files"|"removed"|\})/.test(text)) return JSON.parse(text)
+  if (ok && ANSWER.test(text)) return JSON.parse(text)
   if (text.startsWith('{"error":{"code"')) {
     const { code, message } = JSON.parse(text).error
     const isVerdict = status === 422
@@ -110,19 +125,19 @@ const request = async (send, timeout, mayRepeat) => {
   }
 }
 
-/** @type {(backend: Backend) => api.Rooms<any, any>} */
+/** @type {(backend: Backend) => Client} */
 export const createClient = (backend) => {
   /** @type {(caller: string, room: unknown) => void} */
   const checkRoom = (caller, room) => {
     if (typeof room !== 'string' || room === '') throw badArgument(caller, "a room's name", room)
     if (backend.serves?.(room) === false) throw badArgument(caller, 'one of its `rooms`', room)
   }
-  /** @type {(room: string, user: api.Identity, role: string) => Promise<string>} */
-  const sign = async (room, user, role) => {
+  /** @type {(room: string, user: api.Identity, role: string, issuedAt?: number) => Promise<string>} */
+  const sign = async (room, user, role, issuedAt) => {
     const { sub, name, claims } = user
     const profile = user === SERVICE ? undefined : await backend.profile(user, room)
     const identity = { sub, name: name ?? undefined, claims, profile: profile ?? undefined }
-    return backend.sign({ ...identity, role, room })
+    return backend.sign({ ...identity, role, room }, issuedAt)
   }
   /** @type {(room: string, route: string) => string} */
   const address = (room, route) => `/api/${route}?${new URLSearchParams({ name: room })}`
@@ -134,14 +149,37 @@ export const createClient = (backend) => {
     return request(send, timeout, true)
   }
 
-  return {
-    async token(room, user) {
+  /** @type {Calls} */
+  const calls = {
+    async token(room, user, issuedAt) {
       checkRoom('token', room)
       // A page with the role `judge` could replace the state.
       if (!['read', 'write'].includes(user?.role))
         throw badArgument('token', '`role` to be "read" or "write"', user?.role)
-      return sign(room, user, user.role)
+      return sign(room, user, user.role, issuedAt)
     },
+
+    async deleteRoom(room, options) {
+      checkRoom('deleteRoom', room)
+      checkOptions('deleteRoom', options)
+      const token = await sign(room, SERVICE, 'judge')
+      await get(address(room, 'rooms/-'), 'DELETE', token, options.timeout ?? TIMEOUT)
+    },
+
+    async revokeAccess(room, sub, options) {
+      checkRoom('revokeAccess', room)
+      if (!isUserId(sub))
+        throw badArgument('revokeAccess', "a user's id: a non-empty string or an integer", sub)
+      checkOptions('revokeAccess', options)
+      const token = await sign(room, SERVICE, 'judge')
+      const body = JSON.stringify({ sub, room })
+      await get(address(room, 'revocations'), 'POST', token, options.timeout ?? TIMEOUT, body)
+    },
+  }
+
+  return {
+    [CALLS]: calls,
+    token: (room, user) => calls.token(room, user),
 
     /** @type {(room: string, options?: api.ReadOptions) => Promise<any>} */
     async read(room, options = {}) {
@@ -206,3 +244,18 @@ export const createClient = (backend) => {
     },
   }
 }
+
+/** @type {(caller: string, server: any) => Calls} */
+const callsOf = (caller, server) => {
+  if (server?.[CALLS]) return server[CALLS]
+  const expected = 'the result of `await createServer()` or `connectServer()` as its first argument'
+  throw badArgument(caller, expected, server)
+}
+
+/** @type {typeof api.deleteRoom} */
+export const deleteRoom = async (server, room, options) =>
+  callsOf('deleteRoom', server).deleteRoom(room, options ?? {})
+
+/** @type {typeof api.revokeAccess} */
+export const revokeAccess = async (server, room, sub, options) =>
+  callsOf('revokeAccess', server).revokeAccess(room, sub, options ?? {})

@@ -37,6 +37,7 @@ import { NOT_SERVED, answerToken } from './token-route.js'
 export const DEFAULT_PATH = '/conflux'
 const HISTORY = '/api/rooms/-/history'
 const VIEW = `/api/${VIEW_ROUTE}`
+const REVOCATIONS = '/api/revocations'
 const FILES = '/api/rooms/-/files'
 const FILE = /^\/api\/rooms\/-\/files\/[0-9a-f]{64}$/
 /** The methods of each other route. */
@@ -50,6 +51,8 @@ const ROUTES = new Map([
   [`${HISTORY}/state`, ['GET']],
 ])
 const BACKEND_ROUTES = new Map([
+  [REVOCATIONS, ['POST']],
+  ['/api/rooms/-', ['DELETE']],
   ['/api/rooms/-/state', ['GET']],
   ['/api/rooms/-/perform', ['POST']],
   [FILES, ['GET']],
@@ -205,9 +208,11 @@ export class Gateway {
       return deny(405, `this route supports only ${methods.join(', ')}`)
     if (!this.#isOpen) return deny(503, 'the server is shutting down')
     if (!BACKEND_ROUTES.has(route)) return true
-    if (bearerClaims(authorizationOf(request))?.role !== 'judge')
-      return deny(403, "this route needs a server's token")
-    return this.#settings.serves(query.get('name') ?? '') || deny(404, NOT_SERVED)
+    const claims = bearerClaims(authorizationOf(request))
+    if (claims?.role !== 'judge') return deny(403, "this route needs a server's token")
+    // A revocation names its rooms in the body, and the relay keeps them within the token's.
+    const room = route === REVOCATIONS ? claims.room : query.get('name')
+    return (typeof room === 'string' && this.#settings.serves(room)) || deny(404, NOT_SERVED)
   }
 
   /** @type {(request: IncomingMessage, response: ServerResponse, found: Found) => Promise<void>} */

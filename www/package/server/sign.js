@@ -14,7 +14,7 @@ const isName = (value) => isString(value) && value !== ''
 /** @param {unknown} value */
 const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value)
 /** @param {unknown} value */
-const isUserId = (value) => isName(value) || Number.isSafeInteger(value)
+export const isUserId = (value) => isName(value) || Number.isSafeInteger(value)
 
 /** The relay's limit, in bytes of JSON. */
 const MAX_PROFILE = 1024
@@ -87,8 +87,8 @@ const toProfile = (given) => {
 /** @param {object} part */
 const encode = (part) => Buffer.from(JSON.stringify(part)).toString('base64url')
 
-/** @type {(options: api.TokenOptions, readKey: typeof readSigningKey) => string} */
-const signWith = (options, readKey) => {
+/** @type {(options: api.TokenOptions, readKey: typeof readSigningKey, issuedAt?: number) => string} */
+const signWith = (options, readKey, issuedAt = Date.now()) => {
   check(options)
   const {
     sub,
@@ -104,7 +104,7 @@ const signWith = (options, readKey) => {
   } = options
   const { key, alg, kid } = readKey(options.key, options.kid)
   // Not rounded, so that a token signed just after a revocation is later than it.
-  const iat = Date.now() / 1000
+  const iat = issuedAt / 1000
   const payload = {
     ...claims,
     sub: String(sub),
@@ -137,15 +137,15 @@ export const signToken = (options) => signWith(options, readSigningKey)
  * Returns a function that signs with a server's options. It reads a fixed key only once, because
  * checking one takes longer than signing.
  * @param {Pick<api.TokenSettings, 'kid' | 'audience' | 'issuer'> & Pick<api.ServerSettings, 'key'>} options
- * @returns {(claims: object) => string}
+ * @returns {(claims: object, issuedAt?: number) => string} `issuedAt` is in ms since 1970.
  */
 export const signerFor = ({ key, kid, audience, issuer }) => {
   /** @type {ReturnType<typeof readSigningKey> | undefined} */
   let fixed
   const readKey =
     typeof key === 'function' ? readSigningKey : () => (fixed ??= readSigningKey(key, kid))
-  return (claims) => {
+  return (claims, issuedAt) => {
     const settings = { key: typeof key === 'function' ? key() : key, kid, audience, issuer }
-    return signWith(/** @type {api.TokenOptions} */ ({ ...claims, ...settings }), readKey)
+    return signWith(/** @type {api.TokenOptions} */ ({ ...claims, ...settings }), readKey, issuedAt)
   }
 }

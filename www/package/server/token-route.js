@@ -12,7 +12,7 @@ import { runMiddleware } from './middleware.js'
  * @property {Middleware[]} middleware
  * @property {boolean} allowsDevUsers
  * @property {(room: string) => boolean} serves
- * @property {(room: string, user: any) => Promise<string>} sign
+ * @property {(room: string, user: any, issuedAt: number) => Promise<string>} sign
  * @property {Report} report
  */
 /**
@@ -35,12 +35,14 @@ const decide = async (settings, { request, response, forApp, query }, room) => {
   if (devUser !== null && !allowsDevUsers)
     return [403, 'development users work only under `vite dev`']
   if (!serves(room)) return [404, NOT_SERVED]
+  // The token is dated before the app decides, so that a revocation in the meantime covers it.
+  const askedAt = Date.now()
   const refused = await runMiddleware(middleware, request, response)
   if (refused) return [refused, REFUSALS[refused]]
   const user = await authorize(forApp, room, devUser || undefined)
   if (!user || (!user.sub && user.sub !== 0)) return [401, REFUSALS[401]]
   if (!user.role) return [403, REFUSALS[403]]
-  return [200, await sign(room, user)]
+  return [200, await sign(room, user, askedAt)]
 }
 
 /** @type {(settings: TokenSettings, asked: TokenRequest) => Promise<Answer>} */

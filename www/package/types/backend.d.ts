@@ -72,6 +72,12 @@ export interface Cleanup {
   unused: StoredFile[]
 }
 
+/** The options of `deleteRoom` and `revokeAccess`. */
+export interface RetryOptions {
+  /** How long it retries during an outage, in ms. Default 10,000, at most 60,000. */
+  timeout?: number | undefined
+}
+
 type Args<F> = F extends (...args: infer A) => unknown ? A : never
 type Result<F> = F extends (...args: never[]) => infer R
   ? Exclude<R, Error | null | void> | undefined
@@ -147,5 +153,28 @@ export declare function connectServer<State = any, M extends Methods = any>(
 export declare function connectServer<State = any, M extends Methods = any>(
   options: ConnectOptions<State>,
 ): Rooms<State, M>
+
+/**
+ * Deletes a room permanently, with its history and files. Its pages stop with `ROOM_DELETED`, and
+ * nobody can use its name again. It also succeeds if the room is already deleted or has never
+ * existed. `server` is the result of `createServer` or `connectServer`.
+ */
+export declare function deleteRoom(
+  server: Rooms,
+  room: string,
+  options?: RetryOptions,
+): Promise<void>
+
+/**
+ * Disconnects a user from one room, and invalidates the tokens that they have for it. Their pages
+ * ask for a new token at once, so first make `authorize` refuse the user, or return their new role.
+ * `server` is the result of `createServer` or `connectServer`, and `sub` is the user's id.
+ */
+export declare function revokeAccess(
+  server: Rooms,
+  room: string,
+  sub: string | number,
+  options?: RetryOptions,
+): Promise<void>
 
 export {}

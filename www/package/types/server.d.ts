@@ -17,6 +17,8 @@ import type {
 } from './index.js'
 import type { DocumentSource, InlineMethods, Performed, Shared, SharedOptions } from './shared.js'
 
+export { deleteRoom, revokeAccess } from './backend.js'
+
 /**
  * The contents of the relay's secret file (HS256), or a private key as PEM, JWK or `KeyObject`:
  * Ed25519 (EdDSA), RSA (RS256) or P-256 (ES256). Whitespace around a secret is ignored, as in the
