@@ -136,7 +136,9 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
     sign({ sub: 'conflux-service', role: 'judge', claims: { history: true }, ...scope })
   /**
    * What `sharedOptions` adds for a store. `seed` and `mirror` convert from and to the app's state.
-   * @type {Partial<Record<'seed' | 'mirror' | 'isChange', (value: unknown) => any>>}
+   * @type {Partial<Record<'seed' | 'mirror' | 'isChange', (value: unknown) => any>> & {
+   *   isDocument?: boolean,
+   * }}
    */
   const storeHooks = Reflect.get(options, Symbol.for('conflux.hooks')) ?? {}
   const app = /** @type {Pick<AppOptions, (typeof NODE_OPTIONS)[number]>} */ (
@@ -187,13 +189,19 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
      * ) => AnyNode}
      */
     join: (room, { taint, found, ...hooks }) => {
-      const { takeThrown, ...guarded } = watchdog.wrap(app, {
+      const { takeThrown, methods, reduce } = watchdog.wrap(app, {
         taint,
         report: (error) => queueMicrotask(() => reportBug(error, room)),
       })
+      const verdicts = watchVerdicts(
+        room,
+        { methods, isDocument: Boolean(storeHooks.isDocument) },
+        { onPerform, report: reportBug, takeThrown },
+      )
       return conflux({
         ...app,
-        ...guarded,
+        methods: verdicts.methods,
+        reduce,
         channel: {
           name: 'websocket',
           url: url.href,
@@ -207,7 +215,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
           ...hooks,
           isService: true,
           sealer: sealerOf(room),
-          judged: watchVerdicts(room, { onPerform, report: reportBug, takeThrown }),
+          judged: verdicts.judged,
           onError: (/** @type {Error} */ error) => reportEffect(error, room),
           found() {
             const state = found()

@@ -107,6 +107,15 @@ export interface PerformDetails {
 export interface Verdict extends PerformDetails {
   /** Why the perform was rejected, or `undefined` if it was accepted. */
   error: (Error & { code: string }) | undefined
+  /**
+   * What a change to a document or to a store's `sync` paths edits, or tried to edit, such as
+   * `[['cards', 'a7', 'text']]`. A move between lists has both of the item's paths. An item is `*`
+   * if it has no id, or was moved to another list and then deleted. An edit that adds, removes or
+   * reorders over 100 items has only their list, and a malformed change may have no paths.
+   *
+   * A document's method has `paths` if it returns a change. A reducer's action has none.
+   */
+  paths?: string[][]
 }
 
 /**
