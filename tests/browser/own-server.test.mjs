@@ -48,11 +48,12 @@ const serveProject = async (t, cwd, options) => {
   server.attach(httpServer)
   await once(httpServer.listen(0, '127.0.0.1'), 'listening')
   t.after(() => httpServer.close().closeAllConnections())
-  return async (user) => {
+  const open = async (user) => {
     const page = await openPage(await openContext(t, browser), `${siteOf(httpServer)}/?${user}`)
     await page.waitForFunction('globalThis.board?.status().hasState')
     return page
   }
+  return Object.assign(open, { site: siteOf(httpServer) })
 }
 
 /** A `page.jsx` that renders its `App`, and makes `board` global. */
@@ -340,4 +341,66 @@ it('unsent work is found without a URL if the server has the default path', asyn
     return [await listUnsent(conflux, { user }), await sendUnsent(conflux, { user, open })]
   })
   assert.deepEqual(unsent, [[{ room: 'r', pending: 1 }], []])
+})
+
+/**
+ * Serves the cards of docs/document-methods.md, and opens them as Ann on a new device that cannot
+ * reach the server until `connect()`. `verdicts` has what `onPerform` got.
+ */
+const openUnconnected = async (t, offline) => {
+  const cwd = buildProject({
+    ...(await recipeFiles('document-methods', ['cards'])),
+    'page.jsx': `import { createShared } from 'conflux-wasm/shared'
+      import { cardRules } from './cards.js'
+      globalThis.rejected = []
+      const onRejected = ({ code }) => rejected.push(code)
+      globalThis.board = createShared({ room: 'r', offline: ${offline}, ...cardRules, onRejected })
+      globalThis.type = (text) => board.set('cards', ([card]) => [{ ...card, text }])`,
+  })
+  const verdicts = []
+  const open = await serveProject(t, cwd, {
+    shared: (await load(cwd, 'cards.js')).cardRules,
+    authorize: ({ headers }) => ({ sub: new URL(headers.referer).search.slice(1), role: 'write' }),
+    onPerform: (verdict) => verdicts.push(verdict),
+  })
+  const context = await openContext(t, browser)
+  await context.route('**/conflux/token*', (route) => route.abort())
+  const ann = await openPage(context, `${open.site}/?ann`)
+  await ann.waitForFunction('globalThis.board?.node')
+  await ann.evaluate("void board.perform('addCard', ['a'])")
+  await ann.waitForFunction('board.get().cards.length === 1')
+  await ann.evaluate("type('Milk')")
+  const isHers = "board.get().cards[0].author === (board.status().user ?? 'anonymous')"
+  assert.equal(await ann.evaluate(isHers), true)
+  return { ann, open, verdicts, isHers, connect: () => context.unrouteAll() }
+}
+
+it('the author of a card types in it offline, before and after a reload', async (t) => {
+  const { ann, open, isHers, connect } = await openUnconnected(t, "'ann'")
+  await ann.reload()
+  await ann.waitForFunction("globalThis.board?.get().cards[0]?.text === 'Milk'")
+  assert.equal(await ann.evaluate(isHers), true)
+  await ann.evaluate("type('Milk and tea')")
+  await connect()
+  await ann.evaluate('board.node.reconnect(), board.settled()')
+  assert.deepEqual([await ann.evaluate('rejected'), await ann.evaluate(isHers)], [[], true])
+  const bob = await open('bob')
+  assert.deepEqual(await bob.evaluate('board.get().cards'), [
+    { id: 'a', author: 'ann', text: 'Milk and tea' },
+  ])
+})
+
+it('docs/operations.md: the server never sees the change of a page that has closed', async (t) => {
+  const { ann, verdicts, connect } = await openUnconnected(t, false)
+  const [context, address] = [ann.context(), ann.url()]
+  await ann.goto('about:blank')
+  await connect()
+  await context.addInitScript(() => {
+    const { now } = Date
+    Date.now = () => now() + 120_000
+  })
+  const next = await openPage(context, address)
+  await next.waitForFunction('globalThis.rejected?.length > 0 && board.status().hasState')
+  await next.evaluate('board.settled()')
+  assert.deepEqual([[...new Set(await next.evaluate('rejected'))], verdicts], [['NOT_SENT'], []])
 })

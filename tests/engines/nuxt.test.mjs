@@ -1,12 +1,12 @@
 // A document in Nuxt, which renders each page on the server first.
 import assert from 'node:assert/strict'
-import { writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { launch } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
 import { block } from '../relay/app-server.mjs'
-import { run } from '../relay/support.mjs'
+import { folderWith, run } from '../relay/support.mjs'
 import { edit, install, likeBetweenTabs, newProfile, openBoard, startServer } from './projects.mjs'
 
 process.env.NUXT_TELEMETRY_DISABLED = '1'
@@ -75,20 +75,31 @@ it('a document opens after a new import of the main entry', async (t) => {
 
 it('the plugin says that it cannot serve rooms, and the server of the guide does', async (t) => {
   const [appPort, roomsPort] = [await freePort(), await freePort()]
-  const guide = async (text) =>
-    (await block('server', text))
+  const page = (await readFile('docs/server.md', 'utf8')).split('## Nuxt')[1]
+  const local = (code) =>
+    code
       .replaceAll('localhost', '127.0.0.1')
       .replace(/3000|4000/g, (port) => (port === '3000' ? appPort : roomsPort))
+  const option = (name) => local(new RegExp(`\`(${name}: .*?)\``).exec(page)[1])
+  const options = `import { board } from './app/board.js'
+    const authorize = () => ({ sub: 'guest', role: 'write' })
+    export default { shared: board, authorize, ${option('allowOrigins')} }`
+  // The guide keeps the rooms in the user's home folder.
+  const script = local(await block('server', '// room-server.js')).replace(
+    'homedir()}',
+    `${JSON.stringify(folderWith())}}`,
+  )
   const plugin = `import conflux from 'conflux-wasm/vite'
     $& vite: { plugins: [conflux({ server: 'server.js' })] },`
   await edit(t, inside('nuxt.config.js'), 'export default {', plugin)
-  await edit(t, inside('app/board.js'), /.*/s, await guide('// app/board.js'))
-  await writeFile(inside('rooms.js'), await guide('// rooms.js'))
+  await edit(t, inside('app/board.js'), "name: 'board'", `room: 'board', ${option('channel')}`)
+  await writeFile(inside('rooms-options.js'), options)
+  await writeFile(inside('room-server.js'), script.replace('./server.js', './rooms-options.js'))
 
   const { site, log, hosts } = await develop(t, appPort)
   assert.equal(log.match(/conflux: .*cannot serve rooms.*createServer/g)?.length, 1, log)
   assert.deepEqual(hosts(), ['127.0.0.1'])
-  await startServer(t, folder, ['rooms.js'], { port: roomsPort })
+  await startServer(t, folder, ['room-server.js'], { port: roomsPort })
   const ann = await openBoard(await newProfile(t, browser), site)
   const bob = await openBoard(await newProfile(t, browser), site)
   await ann.getByText('0 likes').click()

@@ -71,23 +71,14 @@ describe('reconnect()', { concurrency: true }, () => {
   })
 })
 
-it('the documented listener tells an outage from a refusal', async (t) => {
+it('the `cause` of an error tells an outage from a refusal', async (t) => {
   let respond = () => Promise.reject(new TypeError('Failed to fetch'))
   const page = await example('authentication', 'Connect the page')
   const options = optionsIn(page, { fetch: () => respond() })
   const channel = { ...options.channel, url, WebSocket }
-  const listening = await example('authentication', 'Show the access level')
-  const shown = []
-  const scope = {
-    board: openBoard(t, { ...options, room: t.name, channel }),
-    showLogin: () => shown.push('login'),
-    showOffline: () => shown.push('offline'),
-  }
-  const run = new Function(
-    ...Object.keys(scope),
-    `return (async () => {${listening}return node})()`,
-  )
-  const node = await run(...Object.values(scope))
+  const node = await openBoard(t, { ...options, room: t.name, channel }).loaded()
+  const causes = []
+  node.on('error', ({ cause }) => causes.push(cause?.status ?? cause?.name))
   for (const [body, status] of [
     ['', 401],
     ['', 503],
@@ -99,7 +90,7 @@ it('the documented listener tells an outage from a refusal', async (t) => {
     node.reconnect()
   }
   await node.ready
-  assert.deepEqual(shown, ['offline', 'login', 'offline', 'login'])
+  assert.deepEqual(causes, ['TypeError', 401, 503, undefined])
 })
 
 it('the default limits admit ten users with 40 rooms each behind one address', async (t) => {

@@ -1,15 +1,22 @@
 // `authorize` behind real login libraries, in Express and Fastify.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
+import { symlinkSync } from 'node:fs'
 import http from 'node:http'
 import { createRequire } from 'node:module'
+import path from 'node:path'
 import { it } from 'node:test'
 import cookie from '@fastify/cookie'
+import { buildSync } from 'esbuild'
 import express from 'express'
 import fastify from 'fastify'
 import { SignJWT } from 'jose'
-import { appServer, entry, requestToken, siteOf, visitor } from '../relay/app-server.mjs'
+import WebSocket from 'ws'
+import { openBoard, when } from '../node/deploy-pages.mjs'
+import { appServer, block, entry, requestToken, siteOf, visitor } from '../relay/app-server.mjs'
+import { load } from '../relay/document-recipes.mjs'
 import { eventually, secret } from '../relay/support.mjs'
+import { compile, templateApp } from '../relay/template-app.mjs'
 
 const require = createRequire(`${process.env.CONFLUX_PACKAGING}/`)
 const { openFiles } = await entry('files.js')
@@ -167,4 +174,81 @@ it("Fastify's prefix must be a part of `path`", async (t) => {
   const app = await inPrefix({ path: '/api/conflux' })
   const request = { method: 'POST', url: '/api/conflux/token?room=r', headers: { cookie: 'ann' } }
   assert.equal((await app.inject(request)).statusCode, 200)
+})
+
+/** Type-checks and imports the app of docs/production.md, with the login of docs/server.md. */
+const betterAuthApp = async (site) => {
+  const createApp = async (files) => {
+    const cwd = await templateApp(files)
+    const [from, to] = [process.env.CONFLUX_PACKAGING, cwd]
+    symlinkSync(
+      path.join(from, 'node_modules/better-auth'),
+      path.join(to, 'node_modules/better-auth'),
+      'junction',
+    )
+    return cwd
+  }
+  const cwd = await compile(createApp, {
+    'src/login.ts': await block('server', 'better-auth/node'),
+    'src/auth.ts': `import { betterAuth } from 'better-auth'
+      import { memoryAdapter } from 'better-auth/adapters/memory'
+      export const auth = betterAuth({
+        baseURL: '${site}',
+        secret: '${secret}',
+        database: memoryAdapter({ user: [], session: [], account: [], verification: [] }),
+        emailAndPassword: { enabled: true, autoSignIn: false },
+        telemetry: { enabled: false },
+      })`,
+    'src/users.ts': `export const roleOf = async (user: string, room: string) =>
+      room === 'doc-' + user ? 'write' : undefined`,
+    'src/app.ts': `export { createAuthClient } from 'better-auth/client'
+      export { default as options, routes } from './server'`,
+  })
+  const build = { bundle: true, format: 'esm', packages: 'external' }
+  buildSync({ ...build, absWorkingDir: cwd, entryPoints: ['src/app.ts'], outfile: 'built.js' })
+  return load(cwd, 'built.js')
+}
+
+it('Better Auth admits a user from signing in until signing out', async (t) => {
+  t.mock.method(console, 'warn', () => {})
+  const app = express()
+  const web = await listen(t, app)
+  const site = siteOf(web)
+  const { createAuthClient, options, routes } = await betterAuthApp(site)
+  const server = await appServer(t, { methods: undefined, reduce: undefined, ...options })
+  app.use(routes(server))
+  server.attach(web)
+
+  // As a browser does, but it keeps a cookie that the server clears.
+  let cookie = ''
+  const customFetchImpl = async (url, init) => {
+    const headers = { ...Object.fromEntries(new Headers(init.headers)), origin: site, cookie }
+    const response = await fetch(url, { ...init, headers })
+    cookie ||= response.headers.getSetCookie()[0]?.split(';')[0] ?? ''
+    return response
+  }
+  const authClient = createAuthClient({
+    baseURL: site,
+    fetchOptions: { customFetchImpl, throw: true },
+  })
+  const open = (room) => {
+    const channel = { url: `${site}/conflux`, headers: () => ({ cookie }), WebSocket }
+    return openBoard(t, { ...options.shared, room, channel })
+  }
+  const account = { email: 'ann@example.org', password: 'a long password' }
+  const { user } = await authClient.signUp.email({ ...account, name: 'Ann' })
+  const board = open(`doc-${user.id}`)
+  await when(board, ({ denial }) => denial === 'login')
+
+  await authClient.signIn.email(account)
+  board.node.reconnect()
+  await board.perform('add', ['a', 'Milk'])
+  const session = await authClient.getSession()
+  assert.deepEqual([board.status().user, board.get().todos[0].author], [session.user.id, user.id])
+  await when(open('doc-other'), ({ denial }) => denial === 'forbidden')
+
+  await authClient.signOut()
+  assert.match(cookie, /session_token=./)
+  await when(open(`doc-${user.id}`), ({ denial }) => denial === 'login')
+  assert.deepEqual(server.errors, [])
 })

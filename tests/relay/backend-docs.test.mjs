@@ -14,7 +14,7 @@ import { freePort, imported as conflux } from '../node/support.mjs'
 import { answers, block, project, requestToken, visitor } from './app-server.mjs'
 import { postgres, redis } from './servers.mjs'
 import { eventually, run, secret, start } from './support.mjs'
-import { SECRETS, filesOf, reducerApp, templateApp } from './template-app.mjs'
+import { SECRETS, compile, filesOf, reducerApp, templateApp } from './template-app.mjs'
 
 const [production, more, hooks] = await Promise.all(
   ['production', 'server', 'backend'].map(filesOf),
@@ -79,16 +79,6 @@ const forEverybody = (files) => ({
   ...files,
   'src/users.ts': "export const checkPassword = () => true, roleOf = () => 'write'",
 })
-
-const compile = async (createApp, files) => {
-  const config = JSON.parse(readFileSync('www/create/templates/shared/tsconfig.json', 'utf8'))
-  config.compilerOptions.types.push('node')
-  config.compilerOptions.noUncheckedIndexedAccess = true
-  const cwd = await createApp({ ...files, 'tsconfig.json': JSON.stringify(config) })
-  await run(process.execPath, ['node_modules/typescript/bin/tsc', '--project', cwd]).catch(
-    ({ stdout }) => assert.fail(stdout),
-  )
-}
 
 /** A `src/server.ts` with the hooks of docs/backend.md. */
 const withHooks = (code) => `import { hooks } from './database'\n${withOptions(code, '...hooks')}`
@@ -165,18 +155,6 @@ it(
     assert.equal((await fetch(`${site}/api/health`)).status, 200)
     await eventually(() => output.includes('doc-1 has 1 to-dos'))
 
-    const remove = async (user, route = '') => {
-      const request = { method: 'DELETE', headers: { cookie: cookies[user] } }
-      return (await fetch(`${site}/api/documents/doc-1${route}`, request)).status
-    }
-    const bob = await open('bob', 'doc-1')
-    await bob.ready()
-    assert.deepEqual(
-      [await remove('carl', '/users/bob'), await remove('ann', '/users/bob')],
-      [403, 204],
-    )
-    await eventually(() => bob.errors.some(({ message }) => message.includes('revoked')))
-
     const commands = await block('operations', 'backup', 'sh')
     const inApp = `cd "${server.cwd}"\n${commands.replace('../backup', 'backup')}`
     const rooms = await run('sh', [
@@ -185,14 +163,6 @@ it(
     ])
     assert.match(rooms, /doc-1[^]*doc-2/)
 
-    // `RELAY` only reports the closed connection.
-    const stopped = new Promise((resolve) =>
-      reader.node.on('error', (error) => error.code !== 'RELAY' && resolve(error)),
-    )
-    assert.deepEqual(
-      [await remove('carl'), await remove('ann'), (await stopped).code],
-      [403, 204, 'ROOM_DELETED'],
-    )
     await server.stop('SIGTERM')
     assert.equal(server.child.exitCode, 0, server.log)
   },
@@ -352,6 +322,8 @@ it(
       ...hooks,
       ...more,
       'src/server.ts': withHooks(more['src/server.ts']),
+      'src/routes.ts': `${more['src/routes.ts']}.delete('/api/documents/:room', ({ params }, response) =>
+        server.fetch('/api/rooms/' + params.room, { method: 'DELETE' }).then(() => response.end()))`,
     })
     const service = await startServer(t, files, { DATABASE_URL: database.url })
     const cookie = await logIn(service.site, 'ann')

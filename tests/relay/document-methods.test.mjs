@@ -17,7 +17,7 @@ const files = {
   'permissions.js': `export const authorize = ({ headers: { cookie: sub } }) =>
     ({ sub, role: 'write', claims: { history: true, moderator: sub === 'ann' } })`,
 }
-for (const name of ['voting', 'retro', 'retro-server', 'retro-test'])
+for (const name of ['voting', 'cards', 'retro', 'retro-server', 'retro-test'])
   files[`${name}.js`] = toJs(await block('document-methods', `// ${name}.ts`))
 const cwd = project(files)
 const load = (name) => import(pathToFileURL(path.join(cwd, name)).href)
@@ -39,12 +39,13 @@ const visit = (t, { site }, cookie, more) => {
   t.after(page.close)
   return Object.assign(page, { rejected })
 }
+const NO_RULES = { methods: {}, methodsOnly: [], validate: undefined, merge: undefined }
 const textsOf = ({ cards }) => cards.map(({ text }) => text)
 
 describe('the guide', () => {
   it('counts three votes for each user, also if a page has other rules', async (t) => {
     const server = await serve(t, { shared: voting })
-    const page = visit(t, server, 'ann', { initial: { votes: [] }, methods: {}, methodsOnly: [] })
+    const page = visit(t, server, 'ann', { ...NO_RULES, initial: { votes: [] } })
     await Promise.allSettled([...'abcd'].map((id) => page.perform('vote', [id, 'card'])))
     page.set('votes', (votes) => [...votes, { id: 'e', user: 'ann' }])
     await page.settled()
@@ -59,7 +60,7 @@ describe('the guide', () => {
 
   it('adds methods to a room that has data, and lets a moderator restore it', async (t) => {
     const data = path.join(folderWith(), 'data')
-    const before = await serve(t, { shared: {}, data, history: '30d' })
+    const before = await serve(t, { shared: { merge: rules.merge }, data, history: '30d' })
     const old = visit(t, before, 'bob', { methods: {}, methodsOnly: [] })
     old.set('cards', [{ id: 'a', author: 'bob', text: 'Stored' }])
     await old.settled()
@@ -73,7 +74,7 @@ describe('the guide', () => {
     await ann.ready()
     ann.set('cards', (cards) => cards.slice(1))
     await ann.settled()
-    assert.deepEqual(ann.rejected, ['Only its author can add or delete a card'])
+    assert.deepEqual(ann.rejected, ['Only its author may edit a card'])
 
     const history = await openHistory(visit(t, server, 'cy'))
     const entries = await history.entries()
@@ -108,8 +109,19 @@ describe('the guide', () => {
   })
 
   it('seals a value, and shows it only to its user', async (t) => {
-    const server = await serve(t, options)
-    const [ann, bob] = ['ann', 'bob'].map((user) => visit(t, server, user))
+    const server = await serve(t, {
+      shared: { ...rules, initial: { moods: {} } },
+      methods: {
+        setMood(mood) {
+          const { user } = this.performer
+          return { moods: { [user]: this.seal(mood, `mood/${user}`) } }
+        },
+      },
+      view: ({ moods }, { sub }, { unseal }) =>
+        moods[sub] ? unseal(moods[sub], `mood/${sub}`) : null,
+    })
+    const initial = { moods: {} }
+    const [ann, bob] = ['ann', 'bob'].map((user) => visit(t, server, user, { initial }))
     const views = new Map()
     for (const page of [ann, bob])
       t.after(
@@ -136,7 +148,7 @@ it('a view asks again for what its selector names, and that of the node for any 
   const initial = { moderator: 'ann', other: 0 }
   const view = ({ moderator }, { sub }) => (requests[sub]++, moderator)
   const server = await serve(t, { shared: { initial }, view })
-  const plain = { initial, methods: {}, methodsOnly: [], validate: undefined }
+  const plain = { ...NO_RULES, initial }
   const [ann, bob] = ['ann', 'bob'].map((user) => visit(t, server, user, plain))
   const [views, inputs] = [[], new Set()]
   const select = (state) => (inputs.add(`${Object.keys(state)}`), state.moderator)
@@ -156,7 +168,7 @@ it("a server's method replaces the document's, and a bug in it is reported", asy
   const shared = { initial: { title: '' }, methods: { name: () => ({ title: 'Guess' }) } }
   const methods = { name: () => ({ title: 'Secret' }), bug: () => ({ title: NaN }) }
   const server = await serve(t, { shared, methods })
-  const page = visit(t, server, 'ann', shared)
+  const page = visit(t, server, 'ann', { ...NO_RULES, ...shared })
   await page.ready()
   const naming = page.perform('name')
   assert.equal(page.get().title, 'Guess')

@@ -1,8 +1,10 @@
 // The app of `npm create conflux -- --document --share devices`, with the files that the docs add.
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { projectFiles } from '../../www/create/project.js'
 import { snippets } from '../node/support.mjs'
 import { project } from './app-server.mjs'
-import { secret } from './support.mjs'
+import { run, secret } from './support.mjs'
 
 /** The environment variables that the server of docs/production.md needs in production. */
 export const SECRETS = {
@@ -10,9 +12,13 @@ export const SECRETS = {
   PASSWORDS: '{ "ann": "ann-secret", "bob": "bob-secret", "carl": "carl-secret" }',
 }
 
-/** A page's code blocks that begin with the name of their file, by that name. */
+/**
+ * A page's code blocks that begin with the name of their file, by that name. Only tests/packaging
+ * has Better Auth, so logins.test.mjs compiles and runs that recipe.
+ */
 export const filesOf = async (page) => {
-  const blocks = await snippets(`docs/${page}.md`, 'ts|html')
+  const all = await snippets(`docs/${page}.md`, 'ts|html')
+  const blocks = all.filter(({ code }) => !code.includes("from 'better-auth"))
   const named = blocks.map(({ code }) => [/^(?:\/\/|<!--) (\S+\.\w+)\s/.exec(code)?.[1], code])
   return Object.fromEntries(named.filter(([name]) => name))
 }
@@ -50,4 +56,16 @@ export const reducerApp = async (files) => {
     'src/store.ts': store,
     ...files,
   })
+}
+
+/** Type-checks an app with these files as the template does, and returns its folder. */
+export const compile = async (createApp, files) => {
+  const config = JSON.parse(readFileSync('www/create/templates/shared/tsconfig.json', 'utf8'))
+  config.compilerOptions.types.push('node')
+  config.compilerOptions.noUncheckedIndexedAccess = true
+  const cwd = await createApp({ ...files, 'tsconfig.json': JSON.stringify(config) })
+  await run(process.execPath, ['node_modules/typescript/bin/tsc', '--project', cwd]).catch(
+    ({ stdout }) => assert.fail(stdout),
+  )
+  return cwd
 }

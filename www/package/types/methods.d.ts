@@ -28,7 +28,9 @@ type WithOptional<Args extends unknown[], Optional extends unknown[] = []> = Arg
  * and `perform` takes their input types. Invalid arguments reject with `INVALID_ARGUMENT` and the
  * schemas' messages. A message about a value inside an object begins with its path, such as
  * `tags.0:`. Arguments without a schema are dropped. Schemas must be synchronous. They get
- * `undefined` if the caller has passed that, where a plain method gets `null`.
+ * `undefined` if the caller has passed that, where a plain method gets `null`. A schema that refuses
+ * one of the two gets the other. If you wrap the result in your own function, pass on `this`, and
+ * keep the arguments in their places.
  */
 export declare function withArgs<
   const S extends readonly Schema[],
