@@ -344,27 +344,34 @@ it('unsent work is found without a URL if the server has the default path', asyn
 })
 
 /**
- * Serves the cards of docs/document-methods.md, and opens them as Ann on a new device that cannot
- * reach the server until `connect()`. `verdicts` has what `onPerform` got.
+ * Serves the cards of docs/document-methods.md, and opens them as Ann on a new device that gets
+ * no answer from the server until `connect()`. `verdicts` has what `onPerform` got.
  */
 const openUnconnected = async (t, offline) => {
   const cwd = buildProject({
     ...(await recipeFiles('document-methods', ['cards'])),
     'page.jsx': `import { createShared } from 'conflux-wasm/shared'
       import { cardRules } from './cards.js'
+      const { now } = Date
+      if (location.hash === '#two-minutes-later') Date.now = () => now() + 120_000
       globalThis.rejected = []
       const onRejected = ({ code }) => rejected.push(code)
       globalThis.board = createShared({ room: 'r', offline: ${offline}, ...cardRules, onRejected })
       globalThis.type = (text) => board.set('cards', ([card]) => [{ ...card, text }])`,
   })
   const verdicts = []
+  let connect
+  const reachable = new Promise((resolve) => (connect = resolve))
+  t.after(connect)
   const open = await serveProject(t, cwd, {
     shared: (await load(cwd, 'cards.js')).cardRules,
-    authorize: ({ headers }) => ({ sub: new URL(headers.referer).search.slice(1), role: 'write' }),
+    async authorize({ headers }) {
+      await reachable
+      return { sub: new URL(headers.referer).search.slice(1), role: 'write' }
+    },
     onPerform: (verdict) => verdicts.push(verdict),
   })
   const context = await openContext(t, browser)
-  await context.route('**/conflux/token*', (route) => route.abort())
   const ann = await openPage(context, `${open.site}/?ann`)
   await ann.waitForFunction('globalThis.board?.node')
   await ann.evaluate("void board.perform('addCard', ['a'])")
@@ -372,7 +379,7 @@ const openUnconnected = async (t, offline) => {
   await ann.evaluate("type('Milk')")
   const isHers = "board.get().cards[0].author === (board.status().user ?? 'anonymous')"
   assert.equal(await ann.evaluate(isHers), true)
-  return { ann, open, verdicts, isHers, connect: () => context.unrouteAll() }
+  return { ann, context, open, verdicts, isHers, connect }
 }
 
 it('the author of a card types in it offline, before and after a reload', async (t) => {
@@ -381,7 +388,7 @@ it('the author of a card types in it offline, before and after a reload', async 
   await ann.waitForFunction("globalThis.board?.get().cards[0]?.text === 'Milk'")
   assert.equal(await ann.evaluate(isHers), true)
   await ann.evaluate("type('Milk and tea')")
-  await connect()
+  connect()
   await ann.evaluate('board.node.reconnect(), board.settled()')
   assert.deepEqual([await ann.evaluate('rejected'), await ann.evaluate(isHers)], [[], true])
   const bob = await open('bob')
@@ -391,15 +398,10 @@ it('the author of a card types in it offline, before and after a reload', async 
 })
 
 it('docs/operations.md: the server never sees the change of a page that has closed', async (t) => {
-  const { ann, verdicts, connect } = await openUnconnected(t, false)
-  const [context, address] = [ann.context(), ann.url()]
+  const { ann, context, open, verdicts, connect } = await openUnconnected(t, false)
   await ann.goto('about:blank')
-  await connect()
-  await context.addInitScript(() => {
-    const { now } = Date
-    Date.now = () => now() + 120_000
-  })
-  const next = await openPage(context, address)
+  connect()
+  const next = await openPage(context, `${open.site}/?ann#two-minutes-later`)
   await next.waitForFunction('globalThis.rejected?.length > 0 && board.status().hasState')
   await next.evaluate('board.settled()')
   assert.deepEqual([[...new Set(await next.evaluate('rejected'))], verdicts], [['NOT_SENT'], []])
