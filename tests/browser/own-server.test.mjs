@@ -404,5 +404,8 @@ it('docs/operations.md: the server never sees the change of a page that has clos
   const next = await openPage(context, `${open.site}/?ann#two-minutes-later`)
   await next.waitForFunction('globalThis.rejected?.length > 0 && board.status().hasState')
   await next.evaluate('board.settled()')
-  assert.deepEqual([[...new Set(await next.evaluate('rejected'))], verdicts], [['NOT_SENT'], []])
+  // A browser may freeze the page that the user leaves, and then its change could still be sent.
+  for (const code of await next.evaluate('rejected'))
+    assert.match(code, /^(NOT_SENT|OUTCOME_UNKNOWN)$/)
+  assert.deepEqual(verdicts, [])
 })
