@@ -121,8 +121,10 @@ it('a malformed change is rejected as usual, and its paths are lists of strings'
     assert.equal(error.code, 'REJECTED', JSON.stringify(fields))
     assert.ok(paths.every((steps) => steps.every((step) => typeof step === 'string')))
   }
-  const action = await after(() => server.perform('r', 'dispatch', [{ type: 'other' }]))
-  assert.equal('paths' in action, false)
+  for (const args of [[{ type: 'other' }], [null], [], [5]]) {
+    const verdict = await after(() => server.perform('r', 'dispatch', args))
+    assert.deepEqual([verdict.error.code, 'paths' in verdict], ['REJECTED', false])
+  }
 })
 
 for (const merge of [true, undefined]) {

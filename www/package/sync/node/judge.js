@@ -106,7 +106,7 @@ const judgePatches = ({ parts }, action, state) => {
 export const createJudge = (model, { validate, allowImport, hasMigrate, plain, predict }) => {
   /** @type {(node: Judge, encoded: Action) => unknown} */
   const judgeAction = (node, encoded) => {
-    const action = decode(encoded)
+    const action = decode(encoded) ?? {}
     const isImport = action.type === IMPORT
     if (!(isImport ? allowImport : model.accepts(action)))
       return fail(
