@@ -33,6 +33,8 @@ const extractExamples = (page) => {
     if (!code.includes("from 'conflux-wasm")) continue
     // tests/relay/backend-docs.test.mjs compiles these inside the template that they extend.
     if (/^docs\/(production|server|backend)\./.test(page) && code.startsWith('// src/')) continue
+    // tests/relay/many-documents.test.mjs does the same with the retro example.
+    if (page === 'docs/many-documents.md' && code.startsWith('// src/')) continue
     // Only tests/packaging has Vitest, and runners.test.mjs runs these there.
     if (code.includes("from 'vitest'")) continue
     const line = text.slice(0, index).split('\n').length
