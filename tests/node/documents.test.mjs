@@ -264,3 +264,12 @@ it('with a simulated DOM and no engine, a call that waits for one names the guid
     assert.match(warn.mock.calls[0].arguments[0], /option `conflux`. See "Components"/, name)
   }
 })
+
+it('`getState()` has `local` properties only in a key that nobody has edited', async (t) => {
+  const initial = { cards: [{ id: 1, selected: true }] }
+  const { ann } = await openDocuments(t, { initial, local: ['cards.*.selected'] })
+  assert.deepEqual(ann.getState(), initial)
+  add(ann, 2)
+  await ann.settled()
+  assert.deepEqual(ann.getState(), { cards: [{ id: 1 }, { id: 2 }] })
+})

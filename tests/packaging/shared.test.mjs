@@ -39,7 +39,7 @@ const imports = (framework) => `import { useDocument, useShared } from 'conflux-
   import { createShared } from 'conflux-wasm/shared'`
 const ROUTED = {
   react: `import { useState } from 'react'
-    ${(await guide('// Note.jsx')).replace('export default', '').replace('const note =', '$& globalThis.board =')}
+    ${(await block('many-documents', '// Note.jsx', 'jsx')).replace('export default', '').replace('const note =', '$& globalThis.board =')}
     export default function App() {
       const [id, setId] = useState('a')
       globalThis.show = setId

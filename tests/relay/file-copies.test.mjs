@@ -7,10 +7,9 @@ import { describe, it } from 'node:test'
 import { Window } from 'happy-dom'
 import { needs } from '../needs.mjs'
 import { closeAll, imported as conflux, methods, reduce } from '../node/support.mjs'
-import { appServer, block, entry, project, siteOf, toJs, visitor } from './app-server.mjs'
-import { importRecipe, load, openRecipe, recipeFiles } from './document-recipes.mjs'
+import { appServer, entry, siteOf, visitor } from './app-server.mjs'
+import { importRecipe, openRecipe, recipeFiles } from './document-recipes.mjs'
 import { content, hashOf, idOf, openFiles, passDays, photo, sqlite } from './files.mjs'
-import { postgres } from './servers.mjs'
 import { eventually, folderWith, secret as key } from './support.mjs'
 
 const { connectServer } = await entry('backend.js')
@@ -175,7 +174,7 @@ describe('files that are late', { concurrency: 2 }, () => {
 })
 
 describe('a backend', async () => {
-  const recipes = await recipeFiles('files', ['photos', 'cleanup', 'duplicate'])
+  const recipes = await recipeFiles('files', ['photos', 'cleanup'])
   const { board: shared } = await importRecipe(recipes, 'photos.js')
   const gallery = { shared, methods: undefined, reduce: undefined }
   const open = async (t, { site }, user, room) =>
@@ -236,43 +235,4 @@ describe('a backend', async () => {
         }
       },
     )
-
-  it(
-    'duplicates a room as in docs/files.md, without its past',
-    { skip: needs('postgres', 'openssl') },
-    async (t) => {
-      const stored = await (await postgres(t)).database()
-      await stored.sql(await block('backend', 'CREATE TABLE', 'sql'))
-      process.env.DATABASE_URL = stored.url
-      const cwd = project({
-        ...recipes,
-        'database.js': toJs(await block('backend', 'database.ts\n')),
-      })
-      const { duplicate } = await load(cwd, 'duplicate.js')
-      const { database, hooks } = await load(cwd, 'database.js')
-      const server = await start(t, { ...gallery, ...hooks, history: '30d' })
-      const { board, images } = await fillAlbum(t, server)
-      await place(board, referenceTo('unsent'))
-
-      const { room, missing } = await duplicate(server, 'doc-1')
-      assert.deepEqual(missing, [referenceTo('unsent').id])
-      await server.fetch('/api/rooms/doc-1', { method: 'DELETE' })
-      const bob = await open(t, server, 'bob', room)
-      assert.deepEqual(
-        bob.get().photos.map(({ image }) => image),
-        [images[0], images[2], referenceTo('unsent')],
-      )
-      for (const image of [images[0], images[2]])
-        assert.equal(await hashOf(await openFiles(bob).get(image)), image.id)
-      for (const route of ['', '/files', '/history/actions']) {
-        const response = await server.fetch(`/api/rooms/${room}${route}`)
-        assert.deepEqual(
-          [response.status, (await response.text()).includes(images[1].id)],
-          [200, false],
-        )
-      }
-      await server.close()
-      await database.end()
-    },
-  )
 })

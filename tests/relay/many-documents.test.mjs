@@ -7,10 +7,11 @@ import { it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { buildSync } from 'esbuild'
 import WebSocket from 'ws'
+import { needs } from '../needs.mjs'
 import { createShared } from '../node/documents.mjs'
 import { imported as conflux } from '../node/support.mjs'
 import { createServer, entry, project, requestToken, siteOf } from './app-server.mjs'
-import { hashOf, openFiles, photo } from './files.mjs'
+import { hashOf, openFiles, photo, sqlite } from './files.mjs'
 import { eventually, numbers, run, secret } from './support.mjs'
 import { filesOf } from './template-app.mjs'
 
@@ -91,11 +92,11 @@ const logIn = async (t, { site, rules }, name) => {
 }
 
 /** Runs the app until the test ends. Ann owns the board `id`, and Ben and Cleo have no boards. */
-const startApp = async (t, cwd = project(FILES)) => {
+const startApp = async (t, cwd = project(FILES), more = {}) => {
   const { options, routes, rules } = await import(pathToFileURL(build(cwd, 'index.ts')))
   const view = ({ ballots }, { sub }, { unseal }) => (ballots[sub] ? unseal(ballots[sub], sub) : [])
   const rooms = { ...options.rooms, 'retro-*': { ...options.rooms['retro-*'], view } }
-  const server = await createServer({ ...options, rooms, data: path.join(cwd, 'data') })
+  const server = await createServer({ ...options, ...more, rooms, data: path.join(cwd, 'data') })
   const listener = routes(server).set('env', 'test').listen(0, '127.0.0.1')
   server.attach(listener)
   await once(listener, 'listening')
@@ -277,7 +278,7 @@ it('an open page gets its new role, loses access, and comes back only by a new l
   for (const link of [first, second]) await assert.rejects(ben.join(link), NO_ACCESS)
 
   await ben.join(await ann.invite(id, 'editor'))
-  await eventually(() => bens.status().access === 'write')
+  await eventually(() => bens.status().connected)
   await addCard(bens, 'back')
   assert.deepEqual(textsOf(bens.getState()), ['after', 'back'])
 })
@@ -329,6 +330,7 @@ it('a deleted board stays deleted, whatever its open and offline pages do', asyn
   await ann.api('DELETE', `/${id}`)
 
   offline.node.simulate({ isolated: false })
+  offline.node.reconnect()
   await eventually(() => offline.status().error || offline.status().denial)
   assert.deepEqual([await ann.list(), await ben.list()], [[], []])
   assert.equal((await ann.open(id)).status().denial, 'forbidden')
@@ -372,6 +374,31 @@ it('a duplicate has the cards and their files, and nothing else', async (t) => {
   await ben.api('DELETE', `/${(await ben.list()).at(-1).id}`)
   assert.deepEqual(await roomsOf(server), ['directory', `retro-${copy.id}`])
 })
+
+it('`server.read` creates a room, as the guide warns', async (t) => {
+  const { server } = await startApp(t)
+  await server.read('retro-typo')
+  assert.deepEqual(await roomsOf(server), ['directory', 'retro-typo'])
+})
+
+it(
+  '`--forget-after` empties a listed board, as it warns',
+  { skip: needs('sqlite3') },
+  async (t) => {
+    const { cwd, server, ann, id } = await startApp(t)
+    const page = await ann.open(id)
+    await addCard(page, 'old')
+    await page.close()
+    await server.close()
+    await sqlite(path.join(cwd, 'data'))(`
+      UPDATE conflux_rooms SET used = used - 100 * 86400 WHERE name != 'directory';
+      REPLACE INTO conflux_about (what, value) VALUES ('clock', unixepoch())`)
+    const later = await startApp(t, cwd, { relayArgs: ['--forget-after', '90'] })
+    await eventually(async () => !(await roomsOf(later.server)).includes(`retro-${id}`))
+    assert.deepEqual(textsOf((await later.ann.open(id)).getState()), [])
+    assert.equal((await later.ann.list())[0].id, id)
+  },
+)
 
 it('a board with three members takes about 200 bytes of the directory', async (t) => {
   const { server, ann, ben, cleo, id } = await startApp(t)

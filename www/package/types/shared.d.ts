@@ -233,7 +233,10 @@ export interface SharedSource<State> {
 
 /** What add-ons take: a document of a page, or the one that a server's `onOpen` gets. */
 export interface DocumentSource<State, M extends Methods = any> {
-  /** The committed state, without unsaved changes and `local` properties. Do not mutate it. */
+  /**
+   * The committed state, without unsaved changes. A key that nobody has edited is as in `initial`.
+   * The others have no `local` properties. Do not mutate it.
+   */
   getState(): State
   /**
    * Runs a method, like a node's `perform`, but optimistic by default in a page. It keeps its order
