@@ -248,6 +248,7 @@ it("an invitation keeps a member's role, and expires", async (t) => {
   const [forViewers, forEditors] = [await ann.invite(id, 'viewer'), await ann.invite(id, 'editor')]
   assert.equal((await ann.join(forViewers)).role, 'owner')
   for (const link of [forViewers, forEditors]) assert.equal((await ben.join(link)).role, 'viewer')
+  assert.deepEqual((await membersOf(ann)).flat(), ['Ann', 'owner', 'Ben', 'viewer'])
   await Promise.all(numbers(1, 19).map(() => ann.invite(id, 'viewer')))
   await assert.rejects(cleo.join(forViewers), NO_ACCESS)
   assert.equal((await cleo.join(forEditors)).role, 'editor')
