@@ -1,7 +1,9 @@
 // Generates the benchmark docs from each benchmark's last recorded run.
 // `node tests/bench/report.mjs [RESULTS.json]` does so without measuring.
+// `node tests/bench/report.mjs --print [NAME...]` prints the recorded tables, and writes nothing.
 import { readFile, writeFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
+import { parseArgs } from 'node:util'
 import { budgets } from './budgets.mjs'
 import { chart } from './chart.mjs'
 import { TABLES, panels } from './summary.mjs'
@@ -15,6 +17,10 @@ import { measured, print, spread, table } from './table.mjs'
 /** @typedef {{ contests: Contest[] }} Run */
 
 const DOCS = new URL('../../docs/', import.meta.url)
+
+/** @type {(file?: string | URL) => Promise<Run>} */
+const readRun = async (file = new URL('benchmarks.json', DOCS)) =>
+  JSON.parse(await readFile(file, 'utf8'))
 
 /**
  * The heading of the runner's output. The docs name no commit.
@@ -85,6 +91,21 @@ const section = ({ name, compares, about, rows }) => {
 }
 
 /**
+ * Returns the sections of the named benchmarks, or of all.
+ * @type {(run: Run, names: string[]) => string}
+ */
+const results = ({ contests }, names) => {
+  const recorded = contests.map(({ name }) => name)
+  const unknown = names.find((name) => !recorded.includes(name))
+  if (unknown)
+    throw new Error(`No benchmark "${unknown}" is recorded. Use one of: ${recorded.join(', ')}.`)
+  return contests
+    .filter(({ name }) => names.length === 0 || names.includes(name))
+    .map(section)
+    .join('\n\n')
+}
+
+/**
  * Lists each machine with the benchmarks that ran on it.
  * @param {Contest[]} contests
  */
@@ -146,7 +167,9 @@ export const renderReport = async (run) => {
     'performance.svg': chart('Time until another tab paints a drag or an import', panels(find)),
     'internals/benchmarks.md': await fill('internals/benchmarks.md', {
       budgets: budgets(find),
-      results: contests.map(section).join('\n\n'),
+      methods: contests
+        .map(({ name, compares }) => `### ${name}\n\n${wrap(compares)}`)
+        .join('\n\n'),
     }),
     // One row per line keeps diffs readable.
     'benchmarks.json': `${JSON.stringify({ contests }).replace(/\{"(name|what)"/g, '\n$&')}\n`,
@@ -158,8 +181,7 @@ export const renderReport = async (run) => {
  * @param {Run} news
  */
 export const writeReport = async (news) => {
-  /** @type {Run} */
-  const recorded = JSON.parse(await readFile(new URL('benchmarks.json', DOCS), 'utf8'))
+  const recorded = await readRun()
   const run = {
     contests: [
       ...new Map(
@@ -172,7 +194,10 @@ export const writeReport = async (news) => {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  await writeReport(
-    JSON.parse(await readFile(process.argv[2] ?? new URL('benchmarks.json', DOCS), 'utf8')),
-  )
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: { print: { type: 'boolean' } },
+  })
+  if (values.print) console.log(results(await readRun(), positionals))
+  else await writeReport(await readRun(positionals[0]))
 }

@@ -1,14 +1,16 @@
 // The benchmark docs are generated from recorded runs. Nothing is measured here.
 import assert from 'node:assert/strict'
+import { execFile } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import { it } from 'node:test'
+import { promisify } from 'node:util'
 import { renderReport } from '../bench/report.mjs'
 import { rounded } from '../bench/summary.mjs'
-import { Results, number, print } from '../bench/table.mjs'
+import { Results, measured, number, print } from '../bench/table.mjs'
 
 const recorded = async () => JSON.parse(await readFile('docs/benchmarks.json', 'utf8'))
 
-it('the summary, budgets, chart and full results match the recorded run', async () => {
+it('the summary, budgets, chart and methods match the recorded run', async () => {
   for (const [name, text] of Object.entries(await renderReport(await recorded()))) {
     assert.equal(
       await readFile(`docs/${name}`, 'utf8'),
@@ -16,6 +18,36 @@ it('the summary, budgets, chart and full results match the recorded run', async 
       `docs/${name} is out of date: run node tests/bench/report.mjs`,
     )
   }
+})
+
+const report = async (...args) =>
+  (await promisify(execFile)(process.execPath, ['tests/bench/report.mjs', ...args])).stdout
+
+it('the documented commands print every recorded figure, or those of some benchmarks', async () => {
+  const page = await readFile('docs/internals/benchmarks.md', 'utf8')
+  const commands = [...page.matchAll(/^node tests\/bench\/report\.mjs (.*?) +#/gm)]
+  const [all, some] = await Promise.all(commands.map(([, args]) => report(...args.split(' '))))
+
+  for (const { name, about, rows } of (await recorded()).contests) {
+    const section = all.split(/^## /m).find((text) => text.startsWith(`${name}\n`))
+    assert.ok(section.replaceAll('\n', ' ').includes(about.machine), name)
+    const lines = section.split('\n').map((line) => line.split('|').map((cell) => cell.trim()))
+    for (const row of rows)
+      assert.ok(
+        lines.some((cells) => cells[1] === row.what && cells.includes(measured(row))),
+        `${name}: ${row.what}: ${row.who}`,
+      )
+  }
+  assert.deepEqual(some.match(/^## .*/gm), ['## apps', '## large'])
+  await assert.rejects(report('--print', 'aps'), /No benchmark "aps" is recorded.*: apps, large/)
+})
+
+it('the benchmarks page has the method of each benchmark, but not its table', async () => {
+  const run = await recorded()
+  const page = (await renderReport(run))['internals/benchmarks.md']
+  for (const { name, compares } of run.contests)
+    assert.ok(page.replaceAll('\n', ' ').includes(`### ${name}  ${compares}`), name)
+  assert.doesNotMatch(page.split('## Methods')[1], /^\|/m)
 })
 
 it('a figure ends at the first digit that varies between its rounds', () => {
