@@ -1,5 +1,5 @@
 // Runs synchronous code, and interrupts it when its time is up. Node.js starts a thread for each
-// timer, so two short steps share one. docs/internals/profiling.md has the costs.
+// timer, so two short steps share one. docs/internals/server.md says why not more.
 import vm from 'node:vm'
 import { setDeadlineCheck } from '../common/deadline.js'
 
