@@ -437,6 +437,16 @@ describe('an edit is not converted if', () => {
       /differently each time/,
     ],
     [
+      '`migrate` generates the keys of an object',
+      (old) => ({ ...old, byId: { [randomUUID()]: true } }),
+      /differently each time/,
+    ],
+    [
+      '`migrate` generates the values of a list',
+      (old) => ({ ...old, ids: [randomUUID()] }),
+      /differently each time/,
+    ],
+    [
       'it would refer to an id that `migrate` generates',
       (old, _from, id = randomUUID()) => ({
         columns: [{ id }],

@@ -177,8 +177,9 @@ export interface SharedOptions<State, M extends Methods = Methods>
    */
   onUnshared?(unshared: Unshared<StateOf<State>>): void
   /**
-   * Changes that are less than `pause` ms apart are one undo step. The default is 0, and typing in a
-   * text always has at least 1,000. `limit` is the number of steps to keep, by default 100.
+   * Changes that are less than `pause` ms apart are one undo step. The default is 0. Typing in a
+   * text has its own steps, with a pause of at least 1,000. `limit` is the number of steps to keep,
+   * by default 100.
    */
   undo?: { pause?: number; limit?: number }
   /** The engine, which a page loads by itself. Pass it to open a document in Node.js or a worker. */
