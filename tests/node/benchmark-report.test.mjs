@@ -130,12 +130,15 @@ it('the performance page says who is ahead as the recorded run does', async () =
     ['gzipped', 'yjs and y-webrtc', 'conflux-wasm'],
     ['one field, list of 100', 'Yjs', 'Conflux'],
     ['drag, 10,000 shapes: paint in the other tab', yjs, 'Conflux, `useShared`'],
+    ['Vue, toggle all of 10,000: paint', 'Native state', 'Conflux'],
     ['upload per key', socket, 'Conflux'],
     ['open a small room: time', 'Hocuspocus', 'Conflux'],
     ['resident memory per active room', 'Hocuspocus', 'conflux-wasm'],
     ['SQLite, a stream: Node.js CPU per edit', 'Hocuspocus', 'Conflux, document'],
   ])
     assert.ok(find(what, lower) < find(what, higher), `update docs/performance.md: ${what}`)
+  const [small, large] = ['100', '20,000'].map((n) => find(`one field, list of ${n}`, 'Conflux'))
+  assert.equal(Math.round(large / small), 2, 'update "Cost of an edit" in docs/performance.md')
 })
 
 it('a failed or partial run is rejected', async () => {
