@@ -36,6 +36,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/access.test.mjs",
     "tests/relay/backend-client.test.mjs",
     "tests/relay/capacity.test.mjs",
+    "tests/relay/many-documents.test.mjs",
     "tests/relay/private.test.mjs",
     "tests/relay/file-copies.test.mjs",
     "tests/relay/vite.test.mjs",
@@ -77,12 +78,13 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/private.test.mjs",
     "tests/node/merge-format.test.mjs",
     "tests/node/change-cost.test.mjs",
-    // The package's entries and layout, the linter, file names, and the docs' links.
+    // The package's entries and layout, the linter, file names, and the docs' links and claims.
     "tests/node/entries.test.mjs",
     "tests/node/eslint.test.mjs",
     "tests/node/file-names.test.mjs",
     "tests/node/bundles.test.mjs",
     "tests/node/links.test.mjs",
+    "tests/node/manual.test.mjs",
 ];
 
 #[cfg(test)]
