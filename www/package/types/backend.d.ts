@@ -156,8 +156,8 @@ export declare function connectServer<State = any, M extends Methods = any>(
 
 /**
  * Deletes a room permanently, with its history and files. Its pages stop with `ROOM_DELETED`, and
- * nobody can use its name again. It also succeeds if the room is already deleted or has never
- * existed. `server` is the result of `createServer` or `connectServer`.
+ * nobody can use its name until `PUT /api/rooms/NAME` allows it again. It also succeeds if the room is
+ * already deleted or has never existed. `server` is the result of `createServer` or `connectServer`.
  */
 export declare function deleteRoom(
   server: Rooms,
@@ -168,6 +168,7 @@ export declare function deleteRoom(
 /**
  * Disconnects a user from one room, and invalidates the tokens that they have for it. Their pages
  * ask for a new token at once, so first make `authorize` refuse the user, or return their new role.
+ * A page keeps what it has received, and a change that it has already sent may still commit.
  * `server` is the result of `createServer` or `connectServer`, and `sub` is the user's id.
  */
 export declare function revokeAccess(

@@ -42,6 +42,9 @@ export interface SendSettings extends Owner {
  * (default 30,000), it emits `rejected` for those that are not stored. Those that are stored with
  * `offline` are sent when the connection returns. A new node of the same room or cluster waits for
  * this one.
+ *
+ * In the background, the node loses its presence, its subscribers, and its `provisional`, `commit`,
+ * `presence` and `broadcast` listeners.
  */
 export declare function closeInBackground(
   node: { close(): unknown },

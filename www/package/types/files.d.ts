@@ -64,7 +64,8 @@ export interface Files {
    *
    * A file that this user has in the browser, cached or still unsent, is copied without a connection.
    * Any other is downloaded first. That rejects with `FORBIDDEN` if the user cannot read the room,
-   * and with `NOT_FOUND` if the room lacks the file.
+   * and with `NOT_FOUND` if the room lacks the file. Remove the reference from the state then, or other
+   * users keep waiting for the file.
    *
    * It resolves when `add` would, so the other room is no longer needed. If the node closes before
    * that, it rejects with `CLOSED`, but a page continues the copy like an upload, also after a reload.

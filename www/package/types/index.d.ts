@@ -688,11 +688,16 @@ export interface PerformOptions<A = any> {
    * A key, such as a field's name. If the newest pending perform has the same method and key and is
    * unsent, this one replaces it and both settle together. Equal rejections in a row for one key
    * share the same Error object.
+   *
+   * Only one perform per key is in flight. The next is sent when that has settled, a different perform
+   * follows, or the page is hidden. A perform over the size limit replaces nothing, so the last value
+   * that fit is saved.
    */
   latest?: string | number
   /**
    * With `latest`: merges the argument lists of the replaced perform and this one. By default, the
-   * later list wins. `null` keeps both performs.
+   * later list wins. `null` keeps both performs. If it throws, this perform rejects with
+   * `INVALID_ARGUMENT`.
    */
   combine?: (earlier: A, later: A) => A | null
   /**
@@ -925,8 +930,8 @@ export interface Node<State, M extends Methods = Methods> extends Sealer {
    */
   simulate(faults: { paused?: boolean; isolated?: boolean; latency?: number }): void
   /**
-   * In an elastic cluster: shuts the cluster down in all tabs and deletes its data from this
-   * browser. Other tabs, including frozen ones when they resume, emit
+   * In an elastic cluster: shuts the cluster down in all tabs and deletes its data, files and
+   * history from this browser. Other tabs, including frozen ones when they resume, emit
    * `error` with `DESTROYED` and reset to the initial state. Resolves once the data is deleted and
    * this node is closed. If it rejects with `STORAGE_FAILED`, the next page to open the cluster
    * finishes the deletion.

@@ -184,6 +184,8 @@ export declare function useView<View = unknown, State = any>(
 /**
  * Adapts writable Jotai atoms for `attach`: `board.attach('todos', fromAtoms({ items }, store))`. While it is
  * attached, an `atomWithStorage` ignores its storage, so pass its saved data to the document's `load`.
+ * A stored atom that an attached atom reads ignores its storage too.
+ * A promise in an ordinary atom is rejected.
  * @param store the result of `getDefaultStore()`, or of `useStore()` under a `Provider`
  */
 export declare function fromAtoms<

@@ -36,7 +36,10 @@ export type SharedOptions<Shared> = NodeOptions<Shared> &
      * state. Changing the keys needs a higher `version`.
      */
     shared?: { [Key in keyof Shared]: (state: any, action: any) => Shared[Key] }
-    /** Shares actions besides those whose type starts with a shared key and `/`. */
+    /**
+     * Shares actions besides those whose type starts with a shared key and `/`. A library's `@@`
+     * action is sent only if it changes a shared slice.
+     */
     predicate?(action: SharedAction): boolean
   }
 

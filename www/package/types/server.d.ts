@@ -310,7 +310,10 @@ export type Duration = number | string
 export interface ServerSettings {
   /** Decides who may enter a room. Leave it out if only your backend issues tokens. */
   authorize: Authorize
-  /** Accepts the requests of `connectServer` from another process. Needs `key`. Default `false`. */
+  /**
+   * Accepts the requests of `connectServer` from another process, including `deleteRoom` and
+   * `revokeAccess`. Needs `key`. Default `false`.
+   */
   allowBackend?: boolean
   /**
    * Returns the public profile of a user whom `authorize` has let in. Presence and broadcasts show it,
@@ -393,6 +396,7 @@ export interface DocumentOptions<State = any, M extends Methods = any, Own exten
   /**
    * Called each time the server has opened a room and has its state, for example to start
    * `runEffects(document, …)`. `node` has the stored form of the state, as the HTTP API does.
+   * The server leaves idle rooms, so use an effect in place of `setTimeout`.
    */
   onOpen?<Extra extends { document: DocumentSource<State, M & Own> } = any>(
     // `Extra` is never inferred, so a test that calls `onOpen` need not pass a `document`.

@@ -127,12 +127,15 @@ export interface DocumentRules<State, M extends Methods = Methods, Wrapped = Sta
   migrate?(stored: any, fromVersion: number): object
 }
 
-/** What `onRejected` learns about a change. */
+/**
+ * What `onRejected` learns about a change. A stored change has no `args` and no `dropped` if Conflux
+ * does not know which user made it.
+ */
 export interface RejectedChange {
   /**
    * The edits that are certainly not saved, and will not be sent again. `value` is the whole text
    * that the user wrote, the list of added items, or the value that was set. A removal or a move has
-   * none. In `path`, an item without an id is `*`.
+   * none. With `NOT_JSON`, it is the whole top-level key. In `path`, an item without an id is `*`.
    */
   dropped?: { path: string[]; value?: unknown }[] | undefined
   /** Like `dropped`, for edits whose outcome is unknown. They may have been saved. */
@@ -266,6 +269,10 @@ export interface Shared<State, M extends Methods = any>
    * Takes over data that this device has saved. It fills the top-level keys that nobody has written,
    * and offers the rest to `onUnshared`. A device's same value counts only once. Resolves once
    * connected: with `true` if nothing is left to offer, so that you can delete your copy.
+   *
+   * Data over the size limit is sent in several changes. If users delete an item in between, it stays
+   * deleted, and `onRejected` gets it if a part of it was not sent. Data for a key in `methodsOnly`
+   * is rejected.
    */
   load(values: Partial<State> | null | undefined): Promise<boolean>
   /** Resolves when every edit and perform so far is saved, or `onRejected` has it. Never rejects. */
@@ -309,6 +316,7 @@ export interface Shared<State, M extends Methods = any>
  * Opens a document that tabs or devices share. Calls with the same name, room and user share one
  * connection in a page. Elsewhere, a call with a function in `channel` has its own.
  * During server rendering, it opens nothing and has only `initial`.
+ * A page that the browser prerenders connects when the user opens it. Until then, `ready` and changes wait.
  */
 export declare function createShared<Initial extends object = {}, M extends Methods = Methods>(
   options: SharedOptions<Initial, M>,
@@ -318,6 +326,10 @@ export declare function createShared<Initial extends object = {}, M extends Meth
  * Saves an edit form. It writes only what differs between `from` and `to`, so the changes that others
  * have made meanwhile stay, and texts merge. Saving the same form again writes only what has changed
  * since. If the item has been deleted, `onRejected` gets the changed values.
+ *
+ * A save that was rolled back is written by the next one. So are all of the form's changes once the
+ * document has the value `from` again, as after an undo. If the page has not loaded the item yet, the save
+ * waits in memory, and counts as pending.
  * @param path A key, or the keys and ids that lead to the value, such as `['expenses', id]`.
  * @param values `from` is the value that the form opened with, and `to` the value to save. A property
  * that `to` lacks stays as it is, and `undefined` deletes it.

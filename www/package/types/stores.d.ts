@@ -27,7 +27,8 @@ export interface Unshared<Shared> {
   data: Partial<Shared>
   /**
    * Adds the items and properties that the shared data lacks, as one change, and then deletes the
-   * stored copy. If that change is rejected, the copy stays.
+   * stored copy. If that change is rejected, the copy stays. If both sides have changed a value, the
+   * shared one stays, and the other is reported as `SYNC_CONFLICT`.
    */
   add(): Promise<void>
   /** Deletes the stored copy. */

@@ -42,7 +42,8 @@ export type TextChange = {
   }[]
   /**
    * `true` if the edit's position is an estimate, because the text no longer remembers the version
-   * that the author saw. Ask the user to check the result.
+   * that the author saw. Ask the user to check the result. Estimates are less reliable in a text with
+   * more characters than a sixth of `maxActionBytes`.
    */
   isApproximate: boolean
 }

@@ -109,7 +109,12 @@ export declare function useShared<State, Key extends keyof State & string>(
   key: Key,
 ): Ref<State[Key]>
 
-/** Adapts a Pinia store for `attach`: `board.attach('todos', fromPinia(useTodos()))`. */
+/**
+ * Adapts a Pinia store for `attach`: `board.attach('todos', fromPinia(useTodos()))`.
+ *
+ * State can be shallow, raw, frozen or `readonly`. Where Vue does not track an object, a change replaces
+ * it with a copy of the same kind. New items are plain objects.
+ */
 export declare function fromPinia<State extends object>(store: {
   $state: State
 }): AttachableStore<State>
