@@ -52,6 +52,20 @@ export const openFirstView = async (t, address) => {
   return Object.assign(await openPage(context, address), { loadEngine })
 }
 
+/** A board's address. Before the tutorial's last step, any id names a board. */
+export const boardAt = (address, id = '6f1e7c52-3b0a-4d8e-9a41-2c5d7e9f0b13') =>
+  `${address}boards/${id}`
+
+/** Code for a page that gets its document. It shares the connection of the page's components. */
+export const BOARD = `import('/src/board.ts').then(({ openBoard }) =>
+  (globalThis.board ??= openBoard(location.pathname.split('/')[2])))`
+
+export const fromBoard = (page, expression) =>
+  page.evaluate(`${BOARD}.then((board) => ${expression})`)
+
+export const hasStatus = (page, text) =>
+  page.waitForFunction((text) => document.querySelector('.status')?.textContent === text, text)
+
 export const logIn = async (page, user, password = 'demo') => {
   await page.fill('[name=user]', user)
   await page.fill('[name=password]', password)
@@ -73,8 +87,10 @@ export const addCard = async (page, name, text) => {
 export const hasCards = (page, name, texts) =>
   page.waitForFunction(
     ([name, texts]) => {
-      const fields = document.querySelectorAll(`main [aria-label="${name}"] textarea`)
-      return [...fields].map(({ value }) => value).join('|') === texts.join('|')
+      const fields = document
+        .querySelector(`main [aria-label="${name}"]`)
+        ?.querySelectorAll('textarea')
+      return fields && [...fields].map(({ value }) => value).join('|') === texts.join('|')
     },
     [name, texts],
   )
@@ -87,3 +103,22 @@ export const vote = async (page, index) => {
 }
 
 export const isRejected = (page, message) => page.waitForSelector(`.toast:text-is("${message}")`)
+
+/** Draws a chart, and chooses it in the first card's file input. */
+export const attachChart = (page) =>
+  page.evaluate(async () => {
+    const canvas = new OffscreenCanvas(640, 240)
+    const context = canvas.getContext('2d')
+    context.fillStyle = '#e3f3ea'
+    context.fillRect(0, 0, 640, 240)
+    for (const [i, height] of [170, 182, 160, 176, 124, 98, 88, 84].entries()) {
+      context.fillStyle = i < 4 ? '#9fcdb4' : '#1f7a4d'
+      context.beginPath()
+      context.roundRect(42 + i * 72, 214 - height, 52, height, 8)
+      context.fill()
+    }
+    const input = document.querySelector('[type=file]')
+    const file = new File([await canvas.convertToBlob()], 'chart.png', { type: 'image/png' })
+    Object.defineProperty(input, 'files', { value: [file] })
+    input.dispatchEvent(new Event('change', { bubbles: true }))
+  })

@@ -16,25 +16,6 @@ const CARDS = {
   Actions: ['Keep Monday mornings free'],
 }
 
-/** Draws a chart, and chooses it in the first card's file input. */
-const attachChart = (page) =>
-  page.evaluate(async () => {
-    const canvas = new OffscreenCanvas(640, 240)
-    const context = canvas.getContext('2d')
-    context.fillStyle = '#e3f3ea'
-    context.fillRect(0, 0, 640, 240)
-    for (const [i, height] of [170, 182, 160, 176, 124, 98, 88, 84].entries()) {
-      context.fillStyle = i < 4 ? '#9fcdb4' : '#1f7a4d'
-      context.beginPath()
-      context.roundRect(42 + i * 72, 214 - height, 52, height, 8)
-      context.fill()
-    }
-    const input = document.querySelector('[type=file]')
-    const file = new File([await canvas.convertToBlob()], 'chart.png', { type: 'image/png' })
-    Object.defineProperty(input, 'files', { value: [file] })
-    input.dispatchEvent(new Event('change', { bubbles: true }))
-  })
-
 const inBothThemes = async (page, name) => {
   if (!process.env.CONFLUX_SHOTS) return
   for (const colorScheme of ['dark', 'light']) {

@@ -38,7 +38,7 @@ const files = {}
 
 /** Each numbered step, with the app's files after it, and its shell commands. */
 export const steps = text
-  .split(/^## \d\. /m)
+  .split(/^## \d+\. /m)
   .slice(1)
   .map((section) => {
     for (const [, name] of section.matchAll(/\]\(\.\.\/www\/examples\/retro\/(.*?)\)/g))

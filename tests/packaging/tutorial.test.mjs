@@ -9,8 +9,12 @@ import { needsEachSecret } from '../relay/secrets.mjs'
 import { eventually, start } from '../relay/support.mjs'
 import {
   addCard,
+  attachChart,
+  boardAt,
   createProject,
+  fromBoard,
   hasCards,
+  hasStatus,
   isRejected,
   logIn,
   openDevice,
@@ -38,12 +42,9 @@ const step = (number, test) =>
   it(`${number}. ${steps[number - 1].title}`, async (t) => {
     project.write(steps[number - 1].files)
     await project.run('tsc')
-    const { address } = await project.serve(t)
-    await test(t, () => openDevice(t, address))
+    const server = await project.serve(t)
+    await test(t, (address = boardAt(server.address)) => openDevice(t, address), server)
   })
-
-const fromBoard = (page, expression) =>
-  page.evaluate(`import('/src/board.ts').then(({ board }) => ${expression})`)
 
 it('ends with the files of the example', () => {
   const { files } = steps.at(-1)
@@ -62,8 +63,11 @@ step(1, async (t, open) => {
   await page.waitForSelector('li', { state: 'detached' })
 })
 
-step(2, async (t, open) => {
-  const one = await open()
+step(2, async (t, open, { address }) => {
+  const one = await open(address)
+  await shot(one, 'step-2')
+  await one.click('text=New board')
+  await one.waitForURL(/\/boards\/[\da-f-]{36}$/)
   const two = await openPage(one.context(), one.url())
   await addCard(one, 'Actions', 'First')
   await hasCards(two, 'Actions', ['First'])
@@ -73,9 +77,23 @@ step(2, async (t, open) => {
   await hasCards(two, 'Actions', ['Second'])
   await two.reload()
   await hasCards(two, 'Actions', ['Second'])
+
+  // A hot reload replaces the context and the options, and keeps the page and its data.
+  await one.evaluate('globalThis.isSamePage = true')
+  const rules = steps[1].files['src/rules.ts']
+  const initial = "initial: { ...initial, title: 'Hot' },"
+  project.write({ 'src/rules.ts': rules.replace('initial,', initial) })
+  await eventually(async () => (await fromBoard(one, 'board.get().title')) === 'Hot')
+  await addCard(one, 'Actions', 'Third')
+  await hasCards(two, 'Actions', ['Second', 'Third'])
+  assert.ok(await one.evaluate('globalThis.isSamePage'))
+
+  await two.goto(boardAt(address))
+  await addCard(two, 'Actions', 'Elsewhere')
+  await hasCards(two, 'Actions', ['Elsewhere'])
 })
 
-step(3, async (t, open) => {
+step(3, async (t, open, server) => {
   const [ann, ben] = [await open(), await open()]
   for (const text of CARDS) await addCard(ann, 'Went well', text)
   await hasCards(ben, 'Went well', CARDS)
@@ -93,6 +111,9 @@ step(3, async (t, open) => {
   await hasCards(ann, 'Actions', ['Early'])
   await ann.click('[aria-label=Actions] >> text=Delete')
   await hasCards(visitor, 'Actions', [])
+
+  await server.stop()
+  await hasStatus(ann, 'Offline. Reconnecting…')
 })
 
 step(4, async (t, open) => {
@@ -100,10 +121,10 @@ step(4, async (t, open) => {
   await hasCards(ann, 'Went well', CARDS)
   await ann.click('text=Start voting')
   await ben.waitForSelector('[role=timer]:has-text("1:")')
-  await ben.click('text=Start voting')
+  await fromBoard(ben, "void board.perform('startTimer')")
   await isRejected(ben, 'The timer is already running')
   await fromBoard(ben, "board.set('timer', null)")
-  await ben.waitForSelector('.toast:has-text("timer"):not(:has-text("already"))')
+  await isRejected(ben, 'only a method can change `timer`')
   await ben.waitForSelector('[role=timer]')
 })
 
@@ -131,7 +152,7 @@ step(5, async (t, open) => {
 it('the server ends a timer by itself', async (t) => {
   const { files } = steps[4]
   project.write({ ...files, 'src/methods.ts': files['src/methods.ts'].replace('120_000', '500') })
-  const page = await openDevice(t, (await project.serve(t)).address)
+  const page = await openDevice(t, boardAt((await project.serve(t)).address))
   await page.waitForSelector('output')
   await page.click('text=Start voting')
   await page.waitForSelector('output', { state: 'detached' })
@@ -142,14 +163,27 @@ it('the server ends a timer by itself', async (t) => {
 step(6, async (t, open) => {
   const page = await open()
   await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
+  await attachChart(page)
+  await page.waitForSelector('img[data-state=ready]')
+  await page.locator('.handle').first().press('Space')
+  await page.waitForSelector('[aria-live]:has-text("lifted")', { state: 'attached' })
+  await page.keyboard.press('ArrowDown')
+  await page.waitForSelector('[aria-live]:has-text("moved the item")', { state: 'attached' })
+  await page.keyboard.press('Space')
+  await hasCards(page, 'Went well', ['Demos', 'Pairing', 'Lunch'])
+  await fromBoard(page, 'board.settled()')
   await page.click('text=History')
-  await page.waitForSelector('.toast:has-text("history")')
+  await page.waitForSelector('dialog img[data-state=ready]')
+  await page.getByLabel('Moment').press('ArrowLeft')
+  await page.waitForSelector('dialog section li:first-child:has-text("Pairing")')
+  await page.click('text=Restore this version')
+  await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
+  await fromBoard(page, 'board.settled()')
 })
 
 step(7, async (t, open) => {
   const page = await logIn(await open(), 'Ann', 'wrong')
   await page.waitForSelector('text=Wrong name or password')
-  await shot(page, 'login')
   await hasCards(await logIn(page, 'Ann'), 'Went well', ['Pairing', 'Demos', 'Lunch'])
   await page.click('text=Log out')
   await page.waitForSelector('.login')
@@ -175,7 +209,7 @@ it(`9. ${steps[8].title}`, async (t) => {
     env: { ...project.env, PORT, ...SECRETS },
     killSignal: 'SIGTERM',
   })
-  const address = `http://127.0.0.1:${PORT}/`
+  const address = boardAt(`http://127.0.0.1:${PORT}/`)
   await eventually(() => fetch(address).catch(() => false))
   const page = await logIn(await openDevice(t, address), 'Ann')
   await page.waitForSelector('text=Wrong name or password')

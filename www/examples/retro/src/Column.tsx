@@ -1,6 +1,5 @@
-import { useStatus } from 'conflux-wasm/react'
 import { textRef } from 'conflux-wasm/text'
-import { board } from './board'
+import { useBoard, useCanEdit } from './board'
 import { DragItem, DropList } from './Drag'
 import { Picture } from './Picture'
 import type { Card } from './state'
@@ -9,7 +8,8 @@ import { Vote } from './Vote'
 type Props = { name: string; cards: Card[]; setCards: (cards: Card[]) => void }
 
 export function Column({ name, cards, setCards }: Props) {
-  const { outdated } = useStatus(board)
+  const board = useBoard()
+  const canEdit = useCanEdit()
   const add = (form: FormData) =>
     setCards([...cards, { id: crypto.randomUUID(), text: String(form.get('text')) }])
   const remove = (id: string) => setCards(cards.filter((card) => card.id !== id))
@@ -21,16 +21,16 @@ export function Column({ name, cards, setCards }: Props) {
           <DragItem key={card.id} id={card.id} index={index}>
             <textarea
               aria-label="Card"
-              readOnly={outdated}
+              readOnly={!canEdit}
               ref={textRef(board, ['columns', name, card.id, 'text'])}
             />
             <Vote id={card.id} />
             <Picture card={card} />
-            <button onClick={() => remove(card.id)}>Delete</button>
+            {canEdit && <button onClick={() => remove(card.id)}>Delete</button>}
           </DragItem>
         ))}
       </DropList>
-      <form action={add}>
+      <form action={add} hidden={!canEdit}>
         <input name="text" placeholder="Add a card" autoComplete="off" required />
       </form>
     </section>

@@ -1,20 +1,20 @@
 import { DragDropContext, Draggable, type DropResult, Droppable } from '@hello-pangea/dnd'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { board } from './board'
+import { useBoard, useCanEdit } from './board'
+import type { Card } from './state'
 
-function move({ source: from, destination: to }: DropResult) {
-  if (!to) return
-  board.set('columns', (columns) => {
-    const card = columns[from.droppableId][from.index]
-    const rest = {
-      ...columns,
-      [from.droppableId]: columns[from.droppableId].toSpliced(from.index, 1),
-    }
-    return { ...rest, [to.droppableId]: rest[to.droppableId].toSpliced(to.index, 0, card) }
-  })
+function move(columns: Record<string, Card[]>, { source: from, destination: to }: DropResult) {
+  if (!to) return columns
+  const card = columns[from.droppableId][from.index]
+  const rest = {
+    ...columns,
+    [from.droppableId]: columns[from.droppableId].toSpliced(from.index, 1),
+  }
+  return { ...rest, [to.droppableId]: rest[to.droppableId].toSpliced(to.index, 0, card) }
 }
 
 export function DragArea({ children }: { children: ReactNode }) {
+  const board = useBoard()
   const endHold = useRef<() => void>(undefined)
   useEffect(() => () => endHold.current?.(), [])
   return (
@@ -22,7 +22,7 @@ export function DragArea({ children }: { children: ReactNode }) {
       // The library remembers indexes, so other users' changes wait until the drop.
       onBeforeDragStart={() => (endHold.current = board.gesture({ hold: true }))}
       onDragEnd={(result) => {
-        move(result)
+        board.set('columns', (columns) => move(columns, result))
         endHold.current?.()
       }}
     >
@@ -47,11 +47,12 @@ export function DropList({ id, children }: { id: string; children: ReactNode }) 
 type ItemProps = { id: string; index: number; children: ReactNode }
 
 export function DragItem({ id, index, children }: ItemProps) {
+  const canEdit = useCanEdit()
   return (
-    <Draggable draggableId={id} index={index}>
+    <Draggable draggableId={id} index={index} isDragDisabled={!canEdit}>
       {({ innerRef, draggableProps, dragHandleProps }) => (
         <li ref={innerRef} {...draggableProps}>
-          <span className="handle" aria-label="Move card" {...dragHandleProps} />
+          {canEdit && <span className="handle" aria-label="Move card" {...dragHandleProps} />}
           {children}
         </li>
       )}

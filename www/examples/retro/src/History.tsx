@@ -1,14 +1,15 @@
 import { type History as Past, openHistory, timeline } from 'conflux-wasm/history'
 import { useShared } from 'conflux-wasm/react'
 import { useEffect, useRef, useState } from 'react'
-import { board } from './board'
+import { useBoard, useCanEdit } from './board'
 import { StoredImage } from './Picture'
+import { toast } from './rejected'
 import type { initial } from './state'
-import { toast } from './toast'
 
 type Versions = Past<typeof initial>
 
 export function History() {
+  const board = useBoard()
   const [history, setHistory] = useState<Versions>()
   const open = () => openHistory(board).then(setHistory, (error) => toast(error.message))
   const close = () => {
@@ -24,21 +25,22 @@ export function History() {
 }
 
 function HistoryDialog({ history, onClose }: { history: Versions; onClose: () => void }) {
+  const board = useBoard()
+  const canEdit = useCanEdit()
   // A history is read like the document, and has the moment that the timeline shows.
   const [columns] = useShared(history, 'columns')
   const dialog = useRef<HTMLDialogElement>(null)
   useEffect(() => {
-    const element = timeline(history, {
-      // Restoring is an ordinary edit, so the user can undo it.
-      onRestore() {
-        board.set('columns', history.getState().columns)
-        dialog.current?.close()
-      },
-    })
+    // Restoring is an ordinary edit, so the user can undo it.
+    const onRestore = () => {
+      board.set('columns', history.getState().columns)
+      dialog.current?.close()
+    }
+    const element = timeline(history, canEdit ? { onRestore } : {})
     dialog.current?.append(element)
     dialog.current?.showModal()
     return () => element.remove()
-  }, [history])
+  }, [board, canEdit, history])
 
   return (
     <dialog ref={dialog} aria-label="History" onClose={onClose}>

@@ -1,9 +1,23 @@
 import { logout } from 'conflux-wasm/background'
-import { board } from './board'
+import { type FormEvent, useState } from 'react'
+import { toast } from './rejected'
 
 export function Login() {
+  const [problem, setProblem] = useState('')
+  async function logIn(event: FormEvent<HTMLFormElement>) {
+    event.preventDefault()
+    const response = await fetch('/login', {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(Object.fromEntries(new FormData(event.currentTarget))),
+    }).catch(() => null)
+    // The form is shown at the URL that the user has asked for.
+    if (response?.ok) location.reload()
+    else if (response?.status === 401) setProblem('Wrong name or password')
+    else setProblem('The server does not answer. Please try again.')
+  }
   return (
-    <form className="login" method="post" action="/login">
+    <form className="panel login" onSubmit={logIn}>
       <h1>Sprint retro</h1>
       <label>
         Name <input name="user" autoComplete="username" required />
@@ -11,18 +25,18 @@ export function Login() {
       <label>
         Password <input name="password" type="password" autoComplete="current-password" required />
       </label>
-      {location.search === '?failed' && <p role="alert">Wrong name or password</p>}
-      <button>Log in</button>
-      {import.meta.hot && <p>Try Ann, Ben or Cleo, with the password “demo”.</p>}
+      {problem && <p role="alert">{problem}</p>}
+      <button className="primary">Log in</button>
+      {import.meta.hot && <small>Try Ann, Ben or Cleo, with the password “demo”.</small>}
     </form>
   )
 }
 
 async function logOut() {
-  await board.settled()
-  await logout() // removes this browser's cached copy of the board
-  await fetch('/logout', { method: 'POST' })
-  location.reload()
+  await logout() // removes this browser's cached boards, and keeps unsent edits for their author
+  const response = await fetch('/logout', { method: 'POST' }).catch(() => null)
+  if (response?.ok) location.reload()
+  else toast('You are still logged in, because the server does not answer.')
 }
 
 export function Logout() {

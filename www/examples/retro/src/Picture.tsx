@@ -1,14 +1,12 @@
 import { type FileReference, openFiles } from 'conflux-wasm/files'
 import { useEffect, useRef } from 'react'
-import { board } from './board'
+import { type openBoard, useBoard, useCanEdit } from './board'
+import { toast } from './rejected'
 import type { Card } from './state'
-import { toast } from './toast'
 
-const files = openFiles(board)
-
-async function attach(id: string, file: File) {
+async function attach(board: ReturnType<typeof openBoard>, id: string, file: File) {
   if (!file.type.startsWith('image/')) throw new Error(`${file.name} is not an image`)
-  const image = await files.add(file)
+  const image = await openFiles(board).add(file)
   // Somebody may have moved or edited the card meanwhile, so look it up again.
   board.set('columns', (columns) =>
     Object.fromEntries(
@@ -21,13 +19,17 @@ async function attach(id: string, file: File) {
 }
 
 export function StoredImage({ image }: { image: FileReference }) {
+  const board = useBoard()
   const ref = useRef<HTMLImageElement>(null)
-  useEffect(() => files.show(ref.current!, image), [image])
+  useEffect(() => openFiles(board).show(ref.current!, image), [board, image])
   return <img ref={ref} alt="The card's image" />
 }
 
 export function Picture({ card }: { card: Card }) {
+  const board = useBoard()
+  const canEdit = useCanEdit()
   if (card.image) return <StoredImage image={card.image} />
+  if (!canEdit) return null
   return (
     <label className="upload">
       Add image
@@ -36,7 +38,7 @@ export function Picture({ card }: { card: Card }) {
         accept="image/*"
         onChange={({ target }) => {
           const file = target.files?.[0]
-          if (file) attach(card.id, file).catch((error) => toast(error.message))
+          if (file) attach(board, card.id, file).catch((error) => toast(error.message))
         }}
       />
     </label>

@@ -1,18 +1,23 @@
+import { useStatus } from 'conflux-wasm/react'
 import { createShared } from 'conflux-wasm/shared'
-import { methods } from './methods'
-import { initial } from './state'
-import { toast } from './toast'
-import { offerCopy } from './unsaved'
+import { createContext, useContext } from 'react'
+import { onRejected } from './rejected'
+import { rules } from './rules'
+import { user } from './user'
 
-export const board = createShared({
-  room: 'retro',
-  firstView: true,
-  initial,
-  merge: { 'columns.*.*.text': { kind: 'text' } },
-  methods,
-  methodsOnly: ['timer', 'ballots', 'totals'],
-  onRejected(error, change) {
-    if (error.code !== 'OUTDATED') toast(error.message)
-    offerCopy(change)
-  },
-})
+export const openBoard = (id: string) =>
+  createShared({
+    ...rules,
+    room: `retro-${id}`,
+    firstView: true,
+    offline: user,
+    onRejected,
+  })
+
+export const BoardContext = createContext<ReturnType<typeof openBoard>>(null!)
+export const useBoard = () => useContext(BoardContext)
+
+export function useCanEdit() {
+  const { access, outdated, error } = useStatus(useBoard())
+  return (access ?? 'write') === 'write' && !outdated && !error
+}

@@ -5,15 +5,15 @@ import { setting } from './session'
 const passwords = new Map<string, string>(Object.entries(JSON.parse(setting('USERS'))))
 
 export const login = express.Router()
-login.post('/login', express.urlencoded(), (request, response) => {
+login.post('/login', express.json(), (request, response) => {
   const { user, password } = request.body ?? {}
-  const isValid = passwords.has(user) && passwords.get(user) === password
-  request.session = isValid ? { user } : null
-  response.redirect(303, isValid ? '/' : '/?failed')
+  if (!passwords.has(user) || passwords.get(user) !== password) return response.sendStatus(401)
+  request.session = { user }
+  response.cookie('user', user).sendStatus(204) // for the page, which cannot read the session
 })
 login.post('/logout', (request, response) => {
   request.session = null
-  response.sendStatus(204)
+  response.clearCookie('user').sendStatus(204)
 })
 
 export const authorize: Authorize = ({ session }: Request) =>

@@ -1,15 +1,15 @@
 import { runEffects } from 'conflux-wasm/effects'
 import type { Server, SharedServerOptions } from 'conflux-wasm/server'
 import express from 'express'
-import { board } from './board'
 import { authorize, login } from './login'
+import { rules } from './rules'
 import { Board } from './schema'
 import { session, setting } from './session'
 import type { initial } from './state'
 
 export default {
-  rooms: 'retro',
-  shared: board,
+  rooms: 'retro-*',
+  shared: rules,
   authorize,
   validate: (_change, _state, _performer, next) => Board.safeParse(next).error?.issues[0].message,
   files: '1GB',

@@ -1,0 +1,10 @@
+import type { DocumentRules } from 'conflux-wasm/shared'
+import { methods } from './methods'
+import { initial } from './state'
+
+export const rules = {
+  initial,
+  methods,
+  methodsOnly: ['timer', 'ballots', 'totals'],
+  merge: { 'columns.*.*.text': { kind: 'text' } },
+} satisfies DocumentRules<typeof initial>
