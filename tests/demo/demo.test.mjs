@@ -88,10 +88,12 @@ it('one command installs and serves the retro board', async (t) => {
   await first.fill('[name=user]', 'Ann')
   await first.fill('[name=password]', 'demo')
   await first.keyboard.press('Enter')
-  const text = `Added at ${Date.now()}` // the example keeps its cards
+  await first.fill('[name=title]', 'Demo')
+  await first.keyboard.press('Enter')
+  const text = 'First card'
   await first.fill('section input', text)
   await first.keyboard.press('Enter')
-  await second.reload()
+  await second.goto(first.url())
   await second.waitForFunction(
     (text) => [...document.querySelectorAll('textarea')].some(({ value }) => value === text),
     text,

@@ -7,7 +7,19 @@ import { it } from 'node:test'
 import { projectFiles, writeProject } from '../../www/create/project.js'
 import { FRAMEWORKS, addTodo } from '../install/project.mjs'
 import { BAD_VALUES, asJson, describeValue, intrude, variantsOf } from './bad-input.mjs'
-import { addCard, createProject, hasCards, logIn, openDevice, vote } from './retro-app.mjs'
+import {
+  BOARD as RETRO,
+  addCard,
+  createBoard,
+  createLink,
+  createProject,
+  fromBoard,
+  hasCards,
+  join,
+  logIn,
+  openDevice,
+  vote,
+} from './retro-app.mjs'
 
 /** A project with the files that `fill` writes into its folder. */
 const projectWith = (fill) => {
@@ -34,6 +46,7 @@ const watch = async (page, node, selector) => {
   }
 }
 const BOARD = "import('/src/board.ts').then(({ board }) => board.loaded())"
+const RETRO_NODE = `${RETRO}.then((board) => board.loaded())`
 
 /** Publishes each variant of a presence value, and waits until the page has it. */
 const sendPresence = async (intruder, page, node, value, isIntact) => {
@@ -53,20 +66,15 @@ const sendPresence = async (intruder, page, node, value, isIntact) => {
 const openRetro = async (t, project = createProject()) => {
   const { address } = await project.serve(t)
   const ann = await logIn(await openDevice(t, address), 'Ann')
-  const body = new URLSearchParams({ user: 'Ben', password: 'demo' })
-  const { headers } = await fetch(`${address}login`, { method: 'POST', body, redirect: 'manual' })
-  const cookie = headers
-    .getSetCookie()
-    .map((it) => it.split(';')[0])
-    .join('; ')
+  const id = await createBoard(ann)
+  const invited = await join(t, await createLink(ann, 'editor'), 'Ben')
+  const cookies = await invited.context().cookies()
+  await invited.close()
+  const cookie = cookies.map(({ name, value }) => `${name}=${value}`).join('; ')
   const merge = { 'columns.*.*.text': { kind: 'text' } }
-  const ben = await intrude(t, address, 'retro', { cookie, merge })
-  const isIntact = await watch(ann, BOARD, 'main [aria-label=Actions] input[name=text]')
-  const state = () =>
-    ann.evaluate(`import('/src/board.ts').then(async ({ board }) => {
-      await board.node.read()
-      return board.getState()
-    })`)
+  const ben = await intrude(t, address, `retro-${id}`, { cookie, merge })
+  const isIntact = await watch(ann, RETRO_NODE, 'main [aria-label=Actions] input[name=text]')
+  const state = () => fromBoard(ann, 'board.node.read().then(board.getState)')
   return { ann, ben, isIntact, state }
 }
 
@@ -125,7 +133,7 @@ it('retro: no argument or presence changes the result of a round', async (t) => 
   await ann.waitForSelector('output')
   await sendArguments()
   const presence = { name: 'Ben', color: 'red', 'conflux:guest': 'a', 'conflux:cursor': [1, 2] }
-  await sendPresence(ben, ann, BOARD, presence, isIntact)
+  await sendPresence(ben, ann, RETRO_NODE, presence, isIntact)
   assert.deepEqual(await ann.locator('output').allTextContents(), ['★ 1'])
   await hasCards(ann, 'Actions', ['Card'])
 })

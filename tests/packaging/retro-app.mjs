@@ -6,8 +6,9 @@ import { after } from 'node:test'
 import { holdWasm } from '../browser/hold-wasm.mjs'
 import { launch, openContext, openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
-import { run, start } from '../relay/support.mjs'
+import { eventually, run, start } from '../relay/support.mjs'
 import { EXAMPLE } from './tutorial-steps.mjs'
+import { shot } from './vite-app.mjs'
 
 const tools = process.env.CONFLUX_PACKAGING
 const browser = await launch()
@@ -36,6 +37,43 @@ export const createProject = (names = ['.']) => {
       return Object.assign(server, { port, address: `http://127.0.0.1:${port}/` })
     },
   }
+}
+
+/** Starts a project's production build. */
+export const startBuilt = async (t, { cwd, env }, port) => {
+  port ??= await freePort()
+  const [SESSION_SECRET, SEAL_KEY] = ['a', 'b'].map((it) => it.repeat(64))
+  const USERS = '{ "Ann": "demo", "Ben": "demo", "Cleo": "demo" }'
+  const server = start(t, process.execPath, ['dist-server/start.js'], {
+    cwd,
+    env: { ...env, PORT: port, SESSION_SECRET, SEAL_KEY, USERS },
+    killSignal: 'SIGTERM',
+  })
+  const address = `http://127.0.0.1:${port}/`
+  await eventually(() => fetch(address).catch(() => false))
+  return Object.assign(server, { port, address })
+}
+
+export const deploy = async (t, project, port) => {
+  await project.run('npm run build')
+  return startBuilt(t, project, port)
+}
+
+/** With `CONFLUX_SHOTS`, saves a page in both themes, also at a phone's width. */
+export const shots = async (page, name) => {
+  if (!process.env.CONFLUX_SHOTS) return
+  const desktop = page.viewportSize()
+  for (const [suffix, size] of [
+    ['', desktop],
+    ['-phone', { width: 390, height: 760 }],
+  ]) {
+    await page.setViewportSize(size)
+    for (const colorScheme of ['dark', 'light']) {
+      await page.emulateMedia({ colorScheme })
+      await shot(page, `${name}${suffix}-${colorScheme}`)
+    }
+  }
+  await page.setViewportSize(desktop)
 }
 
 /** Opens the board in a new browser profile. */
@@ -122,3 +160,29 @@ export const attachChart = (page) =>
     Object.defineProperty(input, 'files', { value: [file] })
     input.dispatchEvent(new Event('change', { bubbles: true }))
   })
+
+/** Creates a board on the page with the list, and returns its id. */
+export const createBoard = async (page, title = 'Sprint 42') => {
+  await page.getByPlaceholder('Title of a new board').fill(title)
+  await page.click('text=Create')
+  await page.waitForSelector(`h1:text-is("${title}")`)
+  return page.url().split('/').at(-1)
+}
+
+/** Returns a new invitation link from the Share dialog. */
+export const createLink = async (page, role) => {
+  await page.click('header > button:text-is("Share")')
+  await page.getByLabel('Invite as').selectOption(role)
+  await page.click('text=Create link')
+  const link = await page.getByLabel('Invitation link').inputValue()
+  await page.keyboard.press('Escape')
+  return link
+}
+
+/** Follows an invitation link in a new browser profile, through the login. */
+export const join = async (t, link, user, options) => {
+  const page = await logIn(await openDevice(t, link, options), user)
+  await page.click('text=Join the board')
+  await page.waitForSelector(`conflux-avatars [title*=${user}]`)
+  return page
+}

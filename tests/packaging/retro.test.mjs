@@ -5,10 +5,24 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
 import { leftOut } from '../browser/support.mjs'
-import { freePort } from '../node/support.mjs'
-import { eventually, start } from '../relay/support.mjs'
-import { addCard, column, createProject, hasCards, logIn, openDevice, vote } from './retro-app.mjs'
-import { shot } from './vite-app.mjs'
+import { eventually } from '../relay/support.mjs'
+import {
+  addCard,
+  attachChart,
+  column,
+  createBoard,
+  createLink,
+  createProject,
+  deploy,
+  fromBoard,
+  hasCards,
+  hasStatus,
+  join,
+  logIn,
+  openDevice,
+  shots,
+  vote,
+} from './retro-app.mjs'
 
 const CARDS = {
   'Went well': ['The build is twice as fast', 'Pairing on the payment bug', 'Friday demos'],
@@ -16,27 +30,14 @@ const CARDS = {
   Actions: ['Keep Monday mornings free'],
 }
 
-const inBothThemes = async (page, name) => {
-  if (!process.env.CONFLUX_SHOTS) return
-  for (const colorScheme of ['dark', 'light']) {
-    await page.emulateMedia({ colorScheme })
-    await shot(page, `${name}-${colorScheme}`)
-  }
-}
-
 it('two users type, drag, vote, add an image, undo and restore a version', async (t) => {
   const { address } = await createProject().serve(t)
-  const [ann, ben] = await Promise.all(
-    ['Ann', 'Ben'].map(async (user) => {
-      const page = await logIn(await openDevice(t, address, { deviceScaleFactor: 1.5 }), user)
-      await page.waitForSelector(`conflux-avatars [title*=${user}]`)
-      await page.evaluate(`import('/src/board.ts').then(({ board }) => {
-        board.node.simulate({ latency: 100 })
-        globalThis.board = board
-      })`)
-      return page
-    }),
-  )
+  const options = { deviceScaleFactor: 1.5 }
+  const ann = await logIn(await openDevice(t, address, options), 'Ann')
+  await createBoard(ann)
+  const ben = await join(t, await createLink(ann, 'editor'), 'Ben', options)
+  for (const page of [ann, ben])
+    await fromBoard(page, 'board.ready().then(() => board.node.simulate({ latency: 100 }))')
   for (const [name, texts] of Object.entries(CARDS))
     for (const text of texts) await addCard(ann, name, text)
   await hasCards(ben, 'Actions', CARDS.Actions)
@@ -77,26 +78,39 @@ it('two users type, drag, vote, add an image, undo and restore a version', async
     },
   )
 
-  await t.test('an image and votes', async () => {
+  await t.test('an image, and votes without cursors', async () => {
     await attachChart(ben)
     await ann.waitForSelector('img[data-state=ready]')
+    const label = ann.locator('[part=name]:has-text("Ben")')
+    await ben.hover('h1')
+    await label.waitFor()
     await ben.click('text=Start voting')
+    await ann.waitForSelector('[role=timer]')
+    const cursors = `board.presence.all().flatMap(({ value }) => value['conflux:cursor'] ?? [])`
+    await ann.waitForFunction(`${cursors}.length === 0`)
+    await ann.evaluate(`globalThis.received = []
+      void board.node.on('presence', () => received.push(...${cursors}))`)
     for (const index of [0, 3]) await vote(ann, index)
     await vote(ben, 3)
-    await column(ben, 'To improve').hover({ position: { x: 190, y: 270 } })
-    const label = ann.locator('[part=name]:has-text("Ben")')
-    await eventually(async () => (await label.boundingBox())?.y > 360)
-    await ann.click('h1')
-    await inBothThemes(ann, 'retro')
+    // A later presence value shows that Ann has received all that Ben's page has sent.
+    await ben.evaluate('board.presence.update({ hasVoted: true })')
+    await ann.waitForFunction('board.presence.all().some(({ value }) => value.hasVoted)')
+    assert.deepEqual(await ann.evaluate('received'), [])
+    await label.waitFor({ state: 'detached' })
+    await shots(ann, 'voting')
+
     await ann.click('text=Reveal now')
     await column(ben, 'To improve').getByText('★ 2').waitFor()
-    await shot(ben, 'totals')
+    await column(ben, 'To improve').hover({ position: { x: 190, y: 270 } })
+    await eventually(async () => (await label.boundingBox())?.y > 360)
+    await ann.click('h1')
+    await shots(ann, 'retro')
   })
 
   await t.test('restoring a version, and undoing that', async () => {
     await ann.click('text=History')
     await ann.waitForSelector('dialog img[data-state=ready]')
-    await inBothThemes(ann, 'history')
+    await shots(ann, 'history')
     await ann.getByLabel('Moment').press('Home')
     await ann.waitForSelector('dialog section li', { state: 'detached' })
     await ann.click('text=Restore this version')
@@ -106,22 +120,12 @@ it('two users type, drag, vote, add an image, undo and restore a version', async
   })
 })
 
-it('a page that is open during a release asks for a reload, and hands its texts back', async (t) => {
+it('a page that is open during a release asks for a reload, and loses no text', async (t) => {
   const project = createProject()
-  const [PORT, SESSION_SECRET, SEAL_KEY] = [await freePort(), 'a'.repeat(64), 'b'.repeat(64)]
-  const env = { ...project.env, PORT, SESSION_SECRET, SEAL_KEY, USERS: '{"Ann":"demo"}' }
-  const address = `http://127.0.0.1:${PORT}/`
-  const deploy = async () => {
-    await project.run('vite build && vite build --ssr src/start.ts --outDir dist-server')
-    const options = { cwd: project.cwd, env, killSignal: 'SIGTERM' }
-    const server = start(t, process.execPath, ['dist-server/start.js'], options)
-    await eventually(() => fetch(address).catch(() => false))
-    return server
-  }
-  const first = await deploy()
-  const [ann, other] = await Promise.all(
-    [1, 2].map(async () => logIn(await openDevice(t, address), 'Ann')),
-  )
+  const first = await deploy(t, project)
+  const ann = await logIn(await openDevice(t, first.address), 'Ann')
+  await createBoard(ann)
+  const other = await logIn(await openDevice(t, ann.url()), 'Ann')
   await addCard(ann, 'Actions', 'Before')
   await hasCards(other, 'Actions', ['Before'])
 
@@ -130,20 +134,19 @@ it('a page that is open during a release asks for a reload, and hands its texts 
   await card.press('End')
   await ann.keyboard.type(' and during')
   await addCard(ann, 'Actions', 'Added')
-  const board = readFileSync(path.join(project.cwd, 'src/board.ts'), 'utf8')
+  const rules = readFileSync(path.join(project.cwd, 'src/rules.ts'), 'utf8')
   project.write({
-    'src/board.ts': board.replace("room: 'retro',", '$& version: 2, migrate: (stored) => stored,'),
+    'src/rules.ts': rules.replace('  initial,', '$& version: 2, migrate: (stored) => stored,'),
   })
-  await deploy()
+  await deploy(t, project, first.port)
 
-  await ann.waitForSelector('text=There is a new version')
-  const unsaved = async () => (await ann.getByLabel('Not saved').inputValue()).trim().split('\n')
-  await eventually(async () => (await unsaved()).length >= 2)
-  assert.deepEqual((await unsaved()).sort(), ['Added', 'Before and during'])
+  await hasStatus(ann, 'There is a new version. Please reload the page.')
   assert.equal(await card.isEditable(), false)
-  await inBothThemes(ann, 'outdated')
+  await shots(ann, 'outdated')
   await ann.reload()
-  await hasCards(ann, 'Actions', ['Before'])
+  await hasCards(ann, 'Actions', ['Before and during', 'Added'])
+  await other.reload()
+  await hasCards(other, 'Actions', ['Before and during', 'Added'])
 })
 
 it(
@@ -158,21 +161,22 @@ it(
     const [plugin] = /VitePWA\(.*\)(?=`)/.exec(readFileSync('docs/saving.md', 'utf8'))
     edit('vite.config.ts', 'react(),', `react(), ${plugin},`)
     edit('vite.config.ts', /^/, "import { VitePWA } from 'vite-plugin-pwa'\n")
-    edit('src/board.ts', "room: 'retro',", "$& offline: 'Ann',")
     const [SESSION_SECRET, SEAL_KEY] = ['a', 'b'].map((it) => it.repeat(64))
     Object.assign(project.env, { SESSION_SECRET, SEAL_KEY, USERS: '{"Ann":"demo","Ben":"demo"}' })
     await project.run('vite build')
     const server = await project.serve(t, 'preview')
     const ann = await logIn(await openDevice(t, server.address), 'Ann')
     await ann.waitForFunction('navigator.serviceWorker.controller')
+    await createBoard(ann)
     await ann.waitForSelector('conflux-avatars [title*=Ann]')
     await addCard(ann, 'Actions', 'Online')
-    const ben = await logIn(await openDevice(t, server.address), 'Ben')
+    const ben = await join(t, await createLink(ann, 'editor'), 'Ben')
     await hasCards(ben, 'Actions', ['Online'])
 
     await server.stop()
     await ann.reload()
     await hasCards(ann, 'Actions', ['Online'])
+    await ann.waitForSelector('h1:text-is("Sprint 42")')
     await addCard(ann, 'Actions', 'Offline')
     await ann.reload()
     await hasCards(ann, 'Actions', ['Online', 'Offline'])

@@ -11,11 +11,14 @@ import {
   addCard,
   attachChart,
   boardAt,
+  createBoard,
+  createLink,
   createProject,
   fromBoard,
   hasCards,
   hasStatus,
   isRejected,
+  join,
   logIn,
   openDevice,
   openFirstView,
@@ -52,6 +55,14 @@ it('ends with the files of the example', () => {
   const names = ['vite.config.ts', ...sources.filter((name) => name !== 'src/main.tsx')]
   assert.deepEqual(Object.keys(files).sort(), names.sort())
   for (const name of names) assert.equal(files[name], readFileSync(`${EXAMPLE}/${name}`, 'utf8'))
+})
+
+it('has the files of docs/many-documents.md, unchanged', () => {
+  const guide = readFileSync('docs/many-documents.md', 'utf8')
+  for (const name of ['src/directory.ts', 'src/boards.ts', 'src/api.ts']) {
+    const code = readFileSync(`${EXAMPLE}/${name}`, 'utf8')
+    assert.ok(guide.includes(`\n// ${name}\n${code}\`\`\`\n`), name)
+  }
 })
 
 step(1, async (t, open) => {
@@ -185,6 +196,7 @@ step(7, async (t, open) => {
   const page = await logIn(await open(), 'Ann', 'wrong')
   await page.waitForSelector('text=Wrong name or password')
   await hasCards(await logIn(page, 'Ann'), 'Went well', ['Pairing', 'Demos', 'Lunch'])
+  await page.waitForSelector('conflux-avatars [title*=Ann]')
   await page.click('text=Log out')
   await page.waitForSelector('.login')
 })
@@ -223,6 +235,19 @@ it(`9. ${steps[8].title}`, async (t) => {
   await visitor.reload()
   await hasCards(visitor, 'Went well', ['Pairing', 'Demos', 'Lunch'])
   await visitor.waitForSelector('li button:disabled:text-is("Vote")')
+})
+
+step(10, async (t, open, { address }) => {
+  const ann = await logIn(await open(), 'Ann')
+  await ann.waitForSelector('text=You cannot open this board')
+  await ann.goto(address)
+  await createBoard(ann)
+  await addCard(ann, 'Actions', 'Invite Ben')
+  const ben = await join(t, await createLink(ann, 'viewer'), 'Ben')
+  await hasCards(ben, 'Actions', ['Invite Ben'])
+  await ann.click('text=Share')
+  await ann.click('dialog button:text-is("Remove")')
+  await ben.waitForSelector('text=You no longer have access')
 })
 
 it('no `.env` file or build mode gives the production server a development secret', async (t) => {

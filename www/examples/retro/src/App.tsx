@@ -1,7 +1,9 @@
 import { useDocument, useStatus } from 'conflux-wasm/react'
 import { BoardContext, openBoard } from './board'
+import { Home } from './Home'
 import { Login } from './LoginForm'
 import { Retro } from './Retro'
+import { Join } from './Share'
 import { Status } from './Status'
 import { user } from './user'
 
@@ -9,7 +11,7 @@ export default function App() {
   if (!user) return <Login />
   const [, page, id] = location.pathname.split('/')
   if (page === 'boards' && id) return <BoardPage id={id} />
-  return <a href={`/boards/${crypto.randomUUID()}`}>New board</a>
+  return page === 'join' ? <Join id={id} /> : <Home />
 }
 
 function BoardPage({ id }: { id: string }) {

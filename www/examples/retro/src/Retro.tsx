@@ -4,6 +4,7 @@ import { Column } from './Column'
 import { DragArea } from './Drag'
 import { History } from './History'
 import { Logout } from './LoginForm'
+import { Share, Title } from './Share'
 import { Timer } from './Timer'
 import { Reveal } from './Vote'
 
@@ -16,7 +17,7 @@ export function Retro() {
   return (
     <Cursors of={timer ? null : board}>
       <header>
-        <h1>Sprint retro</h1>
+        <Title />
         <Timer />
         <Reveal />
         <Avatars of={board} />
@@ -24,6 +25,7 @@ export function Retro() {
           Undo
         </button>
         <History />
+        <Share />
         <Logout />
       </header>
       <DragArea>

@@ -25,14 +25,22 @@ export function Status({ children }: { children: ReactNode }) {
   if (connected && !hadAccess) setHadAccess(true)
 
   if (error?.code === 'ROOM_DELETED') return <Notice title="This board was deleted" />
-  if (denial === 'forbidden' && hadAccess)
-    return <Notice title="You were removed from this board" />
-  if (denial === 'forbidden')
-    return <Notice title="You cannot open this board">Ask its owner for an invitation.</Notice>
+  // The board stays while it has unsaved text, which the user may want to copy.
+  if (denial === 'forbidden' && pending === 0)
+    return hadAccess ? (
+      <Notice title="You no longer have access">
+        The owner has removed you, or has deleted the board.
+      </Notice>
+    ) : (
+      <Notice title="You cannot open this board">
+        Ask its owner for an invitation. It may also have been deleted.
+      </Notice>
+    )
 
   function describe() {
     if (outdated) return 'There is a new version. Please reload the page.'
     if (error) return 'This board has stopped working. Please reload the page.'
+    if (denial === 'forbidden') return 'You no longer have access. Copy your unsaved text.'
     if (access === 'denied') return 'The server cannot check your access. Trying again…'
     if (isOffline && !hasState) return 'Connecting…'
     if (isOffline && pending > 0) return 'Offline. Your changes are kept here, and are sent later.'
@@ -43,7 +51,7 @@ export function Status({ children }: { children: ReactNode }) {
   }
   return (
     <>
-      {hasState && children}
+      {(hasState || pending > 0) && children}
       <p className="status" role="status">
         {describe()}
       </p>

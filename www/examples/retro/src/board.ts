@@ -1,6 +1,7 @@
 import { useStatus } from 'conflux-wasm/react'
 import { createShared } from 'conflux-wasm/shared'
 import { createContext, useContext } from 'react'
+import { useListed } from './list'
 import { onRejected } from './rejected'
 import { rules } from './rules'
 import { user } from './user'
@@ -19,5 +20,6 @@ export const useBoard = () => useContext(BoardContext)
 
 export function useCanEdit() {
   const { access, outdated, error } = useStatus(useBoard())
-  return (access ?? 'write') === 'write' && !outdated && !error
+  const listed = useListed()?.role === 'viewer' ? 'read' : 'write' // until the server answers
+  return (access ?? listed) === 'write' && !outdated && !error
 }

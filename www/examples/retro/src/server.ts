@@ -1,19 +1,18 @@
 import { runEffects } from 'conflux-wasm/effects'
-import type { Server, SharedServerOptions } from 'conflux-wasm/server'
+import type { DocumentOptions, Server, ServerConfig } from 'conflux-wasm/server'
 import express from 'express'
-import { authorize, login } from './login'
+import { authorize, boardRoutes, fill } from './boards'
+import { directory } from './directory'
+import { login } from './login'
 import { rules } from './rules'
 import { Board } from './schema'
 import { session, setting } from './session'
 import type { initial } from './state'
 
-export default {
-  rooms: 'retro-*',
+const retro = {
   shared: rules,
-  authorize,
+  methods: { fill },
   validate: (_change, _state, _performer, next) => Board.safeParse(next).error?.issues[0].message,
-  files: '1GB',
-  history: '30d',
   sealKeys: [setting('SEAL_KEY')],
   view: ({ ballots }, { sub }, { unseal }) => (ballots[sub] ? unseal(ballots[sub], sub) : []),
   onOpen({ document }) {
@@ -24,6 +23,14 @@ export default {
       done: 'reveal',
     })
   },
-} satisfies SharedServerOptions<typeof initial>
+} satisfies DocumentOptions<typeof initial>
 
-export const routes = (server: Server) => express().use(session, login, server.express())
+export default {
+  rooms: { 'retro-*': retro, directory: { shared: directory } },
+  authorize,
+  files: '1GB',
+  history: '30d',
+} satisfies ServerConfig
+
+export const routes = (server: Server) =>
+  express().use(session, login, boardRoutes(server), server.express())
