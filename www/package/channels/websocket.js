@@ -35,6 +35,8 @@ const REPLACED = 4409
  * node has seen it.
  */
 const [DELETED, RECREATED] = [4404, 4405]
+/** The close code for a room that the relay has reopened, which it also does to delete one. */
+const REOPENED = 1012
 /** The close code for a token that is invalid, or has been revoked. */
 const INVALID = 4401
 /** The close code for a token that has expired. */
@@ -50,7 +52,7 @@ const STABLE = 5_000
  * Close codes that say nothing: whoever closed went away or gave no reason, the line broke, or the
  * room was reopened.
  */
-const SILENT = [1000, 1001, 1005, 1006, 1012]
+const SILENT = [1000, 1001, 1005, 1006, REOPENED]
 /**
  * With more than this many unsent bytes a socket is too slow: further frames are dropped instead of
  * queued.
@@ -157,7 +159,12 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   let [requestedAt, revokedAt] = [0, -Infinity]
   /** The relay has greeted the current socket. It repeats that in answer to each heartbeat. */
   let isAdmitted = false
-  /** Whether the current token and socket come from a head start. */
+  /**
+   * The next attempt uses the last connection's token. An app gives out no new token for a room that
+   * it has deleted, so the page would otherwise never hear of the deletion.
+   */
+  let keepsToken = false
+  /** Whether the token and socket are older than this attempt, as those of a head start are. */
   let [isEarlyToken, isEarlySocket] = [false, false]
   /** The relay has refused a token, and accepted none since. */
   let wasRefused = false
@@ -234,7 +241,9 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   /** @type {Record<string, (event?: string) => void>} */
   const act = {
     getToken() {
-      const early = takeToken(head, address, options)
+      const kept = keepsToken && pass && login === loginStamp() ? Promise.resolve(pass) : undefined
+      keepsToken = false
+      const early = kept ?? takeToken(head, address, options)
       isEarlyToken = Boolean(early)
       if (early === 'refused') return tell('got_token', false)
       const requestedIn = loginStamp()
@@ -437,7 +446,9 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     if (asker.readyState !== 1 || typeof next !== 'string') return
     asker.send(JSON.stringify({ token: next }))
     // The relay ignores what is no token, and closes the connection for another user's.
-    if (subjectOf(next) === subjectOf(pass ?? '')) relation.admitted({ token: next, login })
+    if (subjectOf(next) !== subjectOf(pass ?? '')) return
+    pass = next
+    relation.admitted({ token: next, login })
   }
 
   /**
@@ -478,6 +489,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       lose(CONNECTING)
       return tell('ended', code === INVALID ? 'refused' : 'lost')
     }
+    keepsToken = code === REOPENED && isAdmitted
     const how =
       code === 1006
         ? 'the connection failed or was lost'
