@@ -2,6 +2,7 @@
 // `CONFLUX_SHOTS=FOLDER` saves screenshots.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { openPage } from '../browser/support.mjs'
 import { eventually } from '../relay/support.mjs'
 import {
   addCard,
@@ -24,7 +25,7 @@ import {
 const project = createProject()
 await project.run('npm run build')
 
-const VIEWING = 'You can view this board, but not edit it.'
+const VIEWING = 'You can only view this board.'
 const UNSENT = 'Offline. Your changes are kept here, and are sent later.'
 
 /** Starts the server, and has Ann create a board with one card. */
@@ -134,8 +135,12 @@ it('a user creates, renames, duplicates and deletes boards', async (t) => {
   await other.waitForSelector('img[data-state=ready]')
   await other.waitForSelector('text=Start voting')
 
+  const tab = await openPage(cleo.context(), other.url())
+  await hasCards(tab, 'Went well', ['Friday demos'])
   await cleo.click('text=Log out')
   await cleo.waitForSelector('.login')
+  await tab.evaluate("void dispatchEvent(new Event('focus'))")
+  await tab.waitForSelector('.login')
   assert.doesNotMatch(await cleo.evaluate('JSON.stringify(localStorage)'), /Sprint/)
 })
 
@@ -180,7 +185,7 @@ it('an owner invites a viewer, changes their role, and removes them', async (t) 
   await shots(ben, 'viewer')
   await ben.click('text=History')
   await ben.getByLabel('Moment').press('Home')
-  assert.equal(await ben.getByText('Restore this version').count(), 0)
+  assert.ok(await ben.getByText('Restore this version').isHidden())
   await ben.keyboard.press('Escape')
   await ben.click('text=Members')
   await shots(ben, 'members')
@@ -220,14 +225,13 @@ it('edits survive an outage with a reload, and the page says what is unsaved', a
   const ben = await join(t, await createLink(ann, 'editor'), 'Ben')
   const sockets = await controlSockets(ben)
 
-  // The page's clock stands still, so that no slow machine makes saving take two seconds.
   await t.test('typing shows no message, and a slow save does', async () => {
     const sawMessage = await watchFor(ben, '.status:not(:empty)')
     await sockets.hold()
+    // The message's delay gets longer, so that a slow machine cannot exceed it.
     await ben.evaluate(() => {
       const { setTimeout } = window
       window.setTimeout = (run, ms, ...args) => setTimeout(run, ms === 2000 ? 1e6 : ms, ...args)
-      window.restoreTimers = () => void (window.setTimeout = setTimeout)
     })
     await typeAtEnd(ben, ' work')
     await sockets.mend()
@@ -272,6 +276,8 @@ it('text that cannot be saved is handed back', async (t) => {
   await addCard(ann, 'Actions', 'Stays')
   const ben = await join(t, await createLink(ann, 'editor'), 'Ben')
   const sockets = await controlSockets(ben)
+  const witness = await logIn(await openDevice(t, ann.url()), 'Ann')
+  await hasCards(witness, 'Went well', ['Friday demos'])
   const meanwhile = async (text, change) => {
     await hasStatus(ben, '')
     await sockets.cut()
@@ -283,8 +289,6 @@ it('text that cannot be saved is handed back', async (t) => {
 
   await meanwhile(' are fun', async () => {
     await column(ann, 'Went well').getByText('Delete').click()
-    const witness = await ann.context().newPage()
-    await witness.goto(ann.url())
     await hasCards(witness, 'Went well', [])
   })
   await hasUnsaved(ben, 'Friday demos are fun')

@@ -46,7 +46,7 @@ export function Status({ children }: { children: ReactNode }) {
     if (isOffline && pending > 0) return 'Offline. Your changes are kept here, and are sent later.'
     if (isOffline) return 'Offline. Reconnecting…'
     if (isUnsaved) return 'Saving your changes…'
-    if (access === 'read') return 'You can view this board, but not edit it.'
+    if (access === 'read') return 'You can only view this board.'
     return hasState ? '' : 'Loading…'
   }
   return (

@@ -27,7 +27,7 @@ export function toast(message: string) {
   setTimeout(() => element.remove(), 4000)
 }
 
-/** Shows the texts of a rejected edit until the user closes them. It leaves the focus where it is. */
+/** Shows the texts of a rejected edit until the user closes them, and does not take the focus. */
 function offerCopy({ dropped = [], unconfirmed = [] }: RejectedChange) {
   // A value is the text of a card, or a list of added cards. Those may have the shape of the
   // release that made them, so if you rename `text`, read both names here.

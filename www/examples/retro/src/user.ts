@@ -1,4 +1,10 @@
-const cookie = /(?:^|; )user=([^;]+)/.exec(document.cookie)
+function readCookie() {
+  const cookie = /(?:^|; )user=([^;]+)/.exec(document.cookie)
+  return cookie ? decodeURIComponent(cookie[1]) : undefined
+}
 
-/** Who has logged in. The page knows this at once, also offline. The server trusts only its session. */
-export const user = cookie ? decodeURIComponent(cookie[1]) : undefined
+/** Who has logged in. The page knows it at once, also offline. The server trusts only `session`. */
+export const user = readCookie()
+
+// Somebody may have logged in or out in another tab.
+addEventListener('focus', () => readCookie() !== user && location.reload())
