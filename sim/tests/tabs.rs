@@ -9,7 +9,7 @@ use crate::seeds::{pass, seeds};
 
 /// Seeds that once failed, and the bug that each showed. A change of the simulator also changes
 /// what happens in a seed, so each bug of the core also has a test of its own.
-const ONCE_FAILED: [(u64, &str); 18] = [
+const ONCE_FAILED: [(u64, &str); 19] = [
     (8, "one learner that did not answer kept all others from being promoted or removed"),
     (402, "the same, because messages between hosts had overtaken each other"),
     (35, "an outcome was reported with the older state of an adopted node: stale reads"),
@@ -28,6 +28,7 @@ const ONCE_FAILED: [(u64, &str); 18] = [
     (1_047_979, "a thawed page took over a node of a cluster that it had left"),
     (1_083_336, "a leader whose code was too old kept a perform that its client had given up"),
     (10_004_916, "a leader that needs a state asked everyone again for each stale answer"),
+    (10_000_971, "a read resolved with the old state when a newer version's snapshot arrived"),
 ];
 
 #[test]

@@ -198,8 +198,10 @@ impl Client {
     }
 
     /// Settles the own performs that a newer version's snapshot contains, before the others fail.
+    /// Reads fail too, because this node cannot load that snapshot's state.
     pub(crate) fn settle_migrated(&mut self, sessions: &Sessions, applied: Index) {
         self.find(self.sessions.len() - 1, sessions, applied);
+        self.reads.values_mut().for_each(|read| read.at = None);
         self.settle_applied(applied);
     }
 

@@ -358,6 +358,32 @@ fn a_stored_perform_resolves_if_the_snapshot_of_a_newer_version_has_it() {
 }
 
 #[test]
+fn a_read_fails_if_the_snapshot_that_it_waits_for_is_of_a_newer_version() {
+    let mut cluster = Cluster::with(3, |cluster| cluster.config.compact_bytes = 2_000);
+    cluster.append(3, "a");
+    cluster.loses = Box::new(|_, to, packet| {
+        let Packet::Raft(message) = packet else { return false };
+        to == 3
+            && !matches!(&message.body, raft::Body::Append { entries, .. } if entries.is_empty())
+    });
+    cluster.append(1, "b");
+    let read = cluster.read(3);
+    cluster.run(100);
+    assert_eq!(cluster.node(3).outcome(read), None, "it has its index, and waits for the entry");
+    cluster.cut.extend([(1, 3), (2, 3), (3, 1), (3, 2)]);
+    cluster.config.version = 2;
+    (1..=2).for_each(|id| cluster.restart(id));
+    cluster.run(10_000);
+    (0..20).for_each(|_| cluster.append(1, &"x".repeat(400)));
+    cluster.run(5_000);
+    cluster.cut.clear();
+    cluster.lose_nothing();
+    cluster.run(10_000);
+    assert_eq!(cluster.node(3).state(), ["a"]);
+    assert_eq!(cluster.node(3).code(read), Some("OUTDATED"));
+}
+
+#[test]
 fn a_command_of_a_later_release_counts_only_once_it_is_committed() {
     let mut cluster = Cluster::of(3);
     cluster.append(3, "a");
