@@ -60,3 +60,10 @@ for (const [seed, fault] of Object.entries(FOUND)) {
     assert.equal(failure, undefined)
   })
 }
+
+it("reports a deleted room's perform that has replaced the one that this page has loaded", async () => {
+  const conditions = { isRoom: true, offline: true, users: 'none', wipes: 'room' }
+  const script = await bundle(undefined, 'saving/app.js')
+  const { failure } = await new SavingWorld(script, { seed: 25, conditions }).run()
+  assert.equal(failure, undefined)
+})

@@ -123,14 +123,17 @@ export class LoadedJournal {
   /**
    * Rejects its performs.
    * @param {Error} error
-   * @param {Stored['tail']} tail It may have become visible only now, with more performs.
+   * @param {Stored['tail']} tail It may have become visible only now, with more performs, or with
+   *   one that has replaced another (`latest`).
    */
   reject(error, tail) {
     const { core, tickets, refuse } = this.#host
     const [log] = this.stored.bytes
     const calls = tail ? callsOf(core(), { ...this.stored, bytes: [log, toBytes(tail.text)] }) : []
     for (const ticket of this.tickets) if (tickets.waits(ticket)) tickets.settle(ticket, error)
-    for (const call of calls.slice(this.tickets.length)) refuse({ ...reported(call), error })
+    const known = new Set(callsOf(core(), this.stored).map((call) => JSON.stringify(call)))
+    for (const call of calls)
+      if (!known.has(JSON.stringify(call))) refuse({ ...reported(call), error })
     core().release(this.id)
   }
 
