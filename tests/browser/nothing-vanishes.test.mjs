@@ -1,93 +1,13 @@
-// The checker in tests/checker, with users in a browser. They have several tabs, which reload and crash.
-/* global user */
+// The checker in tests/checker, with users in a browser.
 import assert from 'node:assert/strict'
-import { after, it } from 'node:test'
-import { fileURLToPath } from 'node:url'
+import { it } from 'node:test'
 import { format } from '../checker/board.mjs'
 import { check, checkSeeds } from '../checker/check.mjs'
-import { startServer } from '../checker/server.mjs'
-import { OFFLINE_USERS, USERS } from '../checker/steps.mjs'
-import { packageDir } from '../node/support.mjs'
-import { bundlePage } from './bundle-page.mjs'
-import { createGate } from './gated-site.mjs'
-import { serve } from './static.mjs'
-import { VISIBLE, crash, launch } from './support.mjs'
-
-const browser = await launch()
-after(() => browser.close())
-
-/** Waits for the writes that the page has begun. No crash can be survived before they end. */
-const flushStorage = async () => {
-  const done = (request) => new Promise((resolve) => (request.onsuccess = resolve))
-  for (const { name } of await indexedDB.databases()) {
-    const database = (await done(indexedDB.open(name))).target.result
-    for (const store of database.objectStoreNames)
-      await done(database.transaction(store).objectStore(store).count())
-    database.close()
-  }
-}
-
-const ENGINE_FILES = { script: '**/sharedengine.js', wasm: '**/*.wasm' }
-
-/** Waits until a page shows the first view, if its token has come with one. */
-const showsView = async (page, token) => {
-  if ((await (await token).text()).includes('\n')) await page.evaluate('user.shows()')
-}
-
-const openDevice = async (origin, device, visit) => {
-  const context = await browser.newContext(VISIBLE)
-  const offline = visit?.offline || OFFLINE_USERS.includes(device.name) ? device.name : undefined
-  const firstView = visit && true
-  let gate = visit && createGate()
-  if (visit)
-    await context.route(ENGINE_FILES[visit.holds], async (route) => route.continue(await gate))
-  /** A tab that has left the app is used again, which is faster than a new one. */
-  const idleTabs = []
-  const reports = new Map()
-  await context.exposeBinding('report', ({ page }, event) => reports.get(page)(event))
-  context.on('weberror', (event) =>
-    reports.get(event.page())({ is: 'uncaught', stack: event.error().stack }),
-  )
-
-  const open = async (releases, report) => {
-    const page = idleTabs.pop() ?? (await context.newPage())
-    const call = (name) => (argument) =>
-      page.evaluate(([name, argument]) => user[name](argument), [name, argument])
-    reports.set(page, report)
-    const query = encodeURIComponent(JSON.stringify({ ...device, offline, firstView, releases }))
-    const token = gate && page.waitForResponse(/\/token\?/)
-    await page.goto(`${origin}/?${query}`)
-    await (gate ? showsView(page, token) : call('loaded')())
-    const names = ['loaded', 'ready', 'view', 'take', 'save', 'expire', 'catchUp']
-    return {
-      ...Object.fromEntries(names.map((name) => [name, call(name)])),
-      mayClose: () => true,
-      close: () => page.goto(`${origin}/elsewhere.html`).then(() => idleTabs.push(page)),
-      crash: () => page.evaluate(flushStorage).then(() => crash(page)),
-    }
-  }
-  return { open, letLoad: () => (gate = void gate.open()), close: () => context.close() }
-}
-
-const startWorld = async (t) => {
-  const file = fileURLToPath(new URL('../checker/page.js', import.meta.url))
-  // The package's `sideEffects: false` does not apply to clock.mjs.
-  const options = { external: ['/shared.js', '/text.js'], ignoreAnnotations: true }
-  const origin = await serve(t, packageDir, {
-    '/': '<!doctype html><body><script type="module" src="checker.js"></script>',
-    '/elsewhere.html': '<!doctype html>',
-    '/checker.js': await bundlePage(file, options),
-  })
-  const server = await startServer(t, [origin])
-  return { server, openDevice: (device, visit) => openDevice(origin, device, visit) }
-}
+import { USERS } from '../checker/steps.mjs'
+import { startWorld } from './checker-users.mjs'
 
 it('what users write is saved or handed back, also through reloads, crashes and releases', async (t) => {
   await checkSeeds(t, await startWorld(t), { turns: 20 })
-})
-
-it('the same with first visitors, who edit before the engine has loaded and never jump back', async (t) => {
-  await checkSeeds(t, await startWorld(t), { turns: 9, visitors: true })
 })
 
 it('an old page with `offline` that reconnects first leaves its edits for the next page to convert', async (t) => {

@@ -75,7 +75,7 @@ const SEEDS: [(&str, &str); 27] = [
     ("browser/files-faults.", "10"),
     ("relay/app-server-faults.", "10"),
     ("relay/nothing-vanishes.", "200"),
-    ("browser/nothing-vanishes.", "30"),
+    ("browser/nothing-vanishes", "30"),
 ];
 const IN_CHROMIUM: &[&str] = &["browser/crashes.", "browser/elastic.", "browser/tabs."];
 const IN_ALL_ENGINES: &[&str] = &[
