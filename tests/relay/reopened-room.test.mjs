@@ -44,3 +44,24 @@ it('a page reconnects with the token that it has last renewed', async (t) => {
   await eventually(() => page.errors.length > 0)
   assert.deepEqual(sent, [first, renewed, renewed])
 })
+
+it('`reconnect()` asks for a new token, also just after the room was reopened', async (t) => {
+  const server = await listening(t)
+  const sockets = []
+  class Watched extends WebSocket {
+    constructor(...args) {
+      super(...args)
+      sockets.push(this)
+    }
+  }
+  let role = 'read'
+  const token = () => server.token('r', { sub: 'ann', role })
+  const page = visitor(t, server.site, undefined, { WebSocket: Watched, token })
+  await page.ready
+  sockets[0].emit('close', 1012, Buffer.from('reopened'))
+  sockets[0].removeAllListeners('close').terminate()
+  role = 'write'
+  page.reconnect()
+  await eventually(() => sockets.length === 2 && page.status().connected)
+  await page.perform('append', [1])
+})

@@ -208,6 +208,8 @@ export const websocket = (options, platform, report, isRoom, relation) => {
    */
   const tell = (event, detail) => {
     if (isClosed || (gate?.isOpen === false && event !== 'ended')) return
+    // The app asks for this connection, perhaps after a login.
+    if (event === 'reconnect' || event === 'start') keepsToken = false
     for (const action of line.handle(event, performance.now(), detail) ?? []) act[action](event)
     const deadline = line.deadline()
     // A timer that fires too early does no harm, and most messages only put the deadline off.
