@@ -273,3 +273,9 @@ it('`getState()` has `local` properties only in a key that nobody has edited', a
   await ann.settled()
   assert.deepEqual(ann.getState(), { cards: [{ id: 1 }, { id: 2 }] })
 })
+
+it('a second handle with empty `methods` keeps the node of one without', async (t) => {
+  const { ann, create } = await openDocuments(t, board)
+  const { node } = ann
+  assert.ok((await create({ ...ann.options, methods: {} }).loaded()) === node)
+})

@@ -85,7 +85,8 @@ const credentialsOf = ({ channel }) => {
  * @param {SharedOptions<any>} options
  */
 const formatOf = (options) => {
-  const fixed = FIXED_OPTIONS.map((name) => options[name])
+  const all = { ...options, methods: Object.keys(options.methods ?? {}) }
+  const fixed = FIXED_OPTIONS.map((name) => all[name])
   return JSON.stringify(fixed, (_, it) => typeof it === 'function' || it)
 }
 
