@@ -118,14 +118,26 @@ for (const name of ['Server', 'connectServer']) {
   })
 }
 
-it('a revocation covers a token that `authorize` was still deciding on', async (t) => {
+/** The relay's answer to a token whose user was revoked while `authorize` was running. */
+const statusAfter = async (t, revoke) => {
   const authorize = async () => {
     const user = { sub: 'ann', role: 'write' }
-    await revokeAccess(server, 'r', 'ann')
+    await revoke(server)
     return user
   }
-  const server = await listening(t, { authorize })
-  assert.equal(await statusOf(server, 'r', (await requestToken(server.site)).text), 401)
+  const server = await listening(t, { key, allowBackend: true, authorize })
+  return statusOf(server, 'r', (await requestToken(server.site)).text)
+}
+
+it('revokeAccess covers a token that `authorize` was still deciding on', async (t) => {
+  assert.equal(await statusAfter(t, (server) => revokeAccess(server, 'r', 'ann')), 401)
+  assert.equal(await statusAfter(t, (server) => revokeAccess(connect(server), 'r', 'ann')), 401)
+})
+
+it("`authorize` can still end a user's earlier sessions with the HTTP route", async (t) => {
+  const init = { method: 'POST', body: JSON.stringify({ sub: 'ann', room: 'r' }) }
+  const revoke = async (server) => assert.ok((await server.fetch('/api/revocations', init)).ok)
+  assert.equal(await statusAfter(t, revoke), 200)
 })
 
 it('the functions of each entry take both kinds of server', async (t) => {

@@ -13,7 +13,7 @@ import { toAppState } from './app-state.js'
 import { attach } from './attach.js'
 import { ChildRelay, relayError, storeKey } from './child-relay.js'
 import { CALLS, createClient } from './client.js'
-import { Gateway } from './gateway.js'
+import { Gateway, REVOCATIONS } from './gateway.js'
 import { fetchDirectly, socketClassFor } from './loopback.js'
 import { forExpress, forFastify } from './mount.js'
 import { reporter, throttle } from './reporting.js'
@@ -107,6 +107,7 @@ export class AppServer {
       fetch: (route, init) => {
         if (this.#isClosed) throw fail('CLOSED', 'the server is closed')
         const [path, query] = route.split('?')
+        if (path === REVOCATIONS) this.gateway.revocations++
         if (path !== `/api/${VIEW_ROUTE}`) return this.fetch(route, init)
         const { authorization } = Object(init.headers)
         return view({ authorization, query: new URLSearchParams(query), signal: init.signal })

@@ -18,7 +18,7 @@ import { isUserId } from './sign.js'
  */
 /**
  * @typedef {object} Calls
- * @property {(room: string, user: any, issuedAt?: number) => Promise<string>} token
+ * @property {(room: string, user: any, issuedAt?: () => number) => Promise<string>} token
  * @property {(room: string, options: api.RetryOptions) => Promise<void>} deleteRoom
  * @property {(room: string, sub: unknown, options: api.RetryOptions) => Promise<void>} revokeAccess
  */
@@ -132,12 +132,12 @@ export const createClient = (backend) => {
     if (typeof room !== 'string' || room === '') throw badArgument(caller, "a room's name", room)
     if (backend.serves?.(room) === false) throw badArgument(caller, 'one of its `rooms`', room)
   }
-  /** @type {(room: string, user: api.Identity, role: string, issuedAt?: number) => Promise<string>} */
+  /** @type {(room: string, user: api.Identity, role: string, issuedAt?: () => number) => Promise<string>} */
   const sign = async (room, user, role, issuedAt) => {
     const { sub, name, claims } = user
     const profile = user === SERVICE ? undefined : await backend.profile(user, room)
     const identity = { sub, name: name ?? undefined, claims, profile: profile ?? undefined }
-    return backend.sign({ ...identity, role, room }, issuedAt)
+    return backend.sign({ ...identity, role, room }, issuedAt?.())
   }
   /** @type {(room: string, route: string) => string} */
   const address = (room, route) => `/api/${route}?${new URLSearchParams({ name: room })}`

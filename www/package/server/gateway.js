@@ -37,7 +37,7 @@ import { NOT_SERVED, answerToken } from './token-route.js'
 export const DEFAULT_PATH = '/conflux'
 const HISTORY = '/api/rooms/-/history'
 const VIEW = `/api/${VIEW_ROUTE}`
-const REVOCATIONS = '/api/revocations'
+export const REVOCATIONS = '/api/revocations'
 const FILES = '/api/rooms/-/files'
 const FILE = /^\/api\/rooms\/-\/files\/[0-9a-f]{64}$/
 /** The methods of each other route. */
@@ -95,6 +95,8 @@ export class Gateway {
   /** @type {Set<Socket>} */
   #sockets = new Set()
   #isOpen = true
+  /** How often `revokeAccess` has been called, in this process or through this gateway. */
+  revocations = 0
   /** The app passes token requests to `serve`, after its own middleware. */
   isMounted = false
 
@@ -212,7 +214,9 @@ export class Gateway {
     if (claims?.role !== 'judge') return deny(403, "this route needs a server's token")
     // A revocation names its rooms in the body, and the relay keeps them within the token's.
     const room = route === REVOCATIONS ? claims.room : query.get('name')
-    return (typeof room === 'string' && this.#settings.serves(room)) || deny(404, NOT_SERVED)
+    if (typeof room !== 'string' || !this.#settings.serves(room)) return deny(404, NOT_SERVED)
+    if (route === REVOCATIONS) this.revocations++
+    return true
   }
 
   /** @type {(request: IncomingMessage, response: ServerResponse, found: Found) => Promise<void>} */
@@ -233,7 +237,8 @@ export class Gateway {
   async #sendToken(request, response, { query }, framework) {
     response.setHeader(TOKEN_HEADER, 'accepted')
     const forApp = framework?.request ?? request
-    const [status, text] = await answerToken(this.#settings, { request, response, forApp, query })
+    const asked = { request, response, forApp, query, revocations: () => this.revocations }
+    const [status, text] = await answerToken(this.#settings, asked)
     const room = query.get('room') ?? ''
     const page = { token: text, room, version: Number(query.get('firstView')) }
     const wantsView = status === 200 && query.has('firstView') && acceptsGzip(request)

@@ -12,7 +12,7 @@ import { runMiddleware } from './middleware.js'
  * @property {Middleware[]} middleware
  * @property {boolean} allowsDevUsers
  * @property {(room: string) => boolean} serves
- * @property {(room: string, user: any, issuedAt: number) => Promise<string>} sign
+ * @property {(room: string, user: any, issuedAt: () => number) => Promise<string>} sign
  * @property {Report} report
  */
 /**
@@ -21,6 +21,7 @@ import { runMiddleware } from './middleware.js'
  * @property {ServerResponse} response
  * @property {unknown} forApp What `authorize` gets as the request.
  * @property {URLSearchParams} query
+ * @property {() => number} revocations How often `revokeAccess` has been called.
  */
 /** @typedef {[status: number, text: string]} Answer A token, or why there is none. */
 
@@ -28,21 +29,21 @@ export const NOT_SERVED = 'this room is not in the option `rooms`'
 const REFUSALS = { 401: 'log in first', 403: 'this user has no access to this room' }
 
 /** @type {(settings: TokenSettings, asked: TokenRequest, room: string) => Promise<Answer>} */
-const decide = async (settings, { request, response, forApp, query }, room) => {
+const decide = async (settings, { request, response, forApp, query, revocations }, room) => {
   const { authorize, middleware, allowsDevUsers, serves, sign } = settings
   const devUser = query.get('user')
   if (!authorize) return [404, 'this server has no `authorize`: give the channel a `tokenUrl`']
   if (devUser !== null && !allowsDevUsers)
     return [403, 'development users work only under `vite dev`']
   if (!serves(room)) return [404, NOT_SERVED]
-  // The token is dated before the app decides, so that a revocation in the meantime covers it.
-  const askedAt = Date.now()
+  const [askedAt, revokedBefore] = [Date.now(), revocations()]
   const refused = await runMiddleware(middleware, request, response)
   if (refused) return [refused, REFUSALS[refused]]
   const user = await authorize(forApp, room, devUser || undefined)
   if (!user || (!user.sub && user.sub !== 0)) return [401, REFUSALS[401]]
   if (!user.role) return [403, REFUSALS[403]]
-  return [200, await sign(room, user, askedAt)]
+  // The app may have decided before a revocation, which covers only tokens with an earlier date.
+  return [200, await sign(room, user, () => (revocations() > revokedBefore ? askedAt : Date.now()))]
 }
 
 /** @type {(settings: TokenSettings, asked: TokenRequest) => Promise<Answer>} */
