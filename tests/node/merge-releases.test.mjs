@@ -18,6 +18,20 @@ const current = { packageDir, conflux: imported }
 const FIRST = Number(process.env.CONFLUX_SEED ?? 1)
 const seeds = Array.from({ length: Number(process.env.CONFLUX_SEEDS ?? 4) }, (_, i) => FIRST + i)
 
+/** A copy without some properties, at any depth. */
+const without = (value, names) =>
+  JSON.parse(JSON.stringify(value, (name, part) => (names.includes(name) ? undefined : part)))
+
+/**
+ * A change without what the current build adds for its judge and its reports, and no reducer reads.
+ * That judge may also name other neighbors for an undo, so only the states show that those fit.
+ */
+const comparable = (change) =>
+  without(change, [
+    'source',
+    ...(change.label === '@@conflux/undo' ? ['near', 'after', 'before'] : []),
+  ])
+
 /** A judge and two users, each of the given build. */
 const openRoom = async (t, channel, room, builds) => {
   const pages = []
@@ -28,7 +42,7 @@ const openRoom = async (t, channel, room, builds) => {
     const options = { conflux, name: `${pages.length}`, room, channel, onRejected }
     const page = createShared({ ...RULES, ...options, initial: largeDocument() })
     await page.ready()
-    page.node.on('commit', ({ action, isOwn }) => isOwn && reports.push(action))
+    page.node.on('commit', ({ action, isOwn }) => isOwn && reports.push(comparable(action)))
     pages.push(Object.assign(page, { reports }))
   }
   const names = new Map()
@@ -192,8 +206,9 @@ it('both reducers give hand-written edits the same result and the same undo', { 
       const undo = random(4) === 0 && undos[random(undos.length || 1)]
       const json = JSON.stringify(undo || { type, label: 'edit', edits })
       const inverses = [before, now].map(({ invert }, i) => invert(JSON.parse(json), states[i]))
-      assert.deepEqual([seed, step, inverses[1]], [seed, step, inverses[0]])
-      if (inverses[0]) undos.push(inverses[0][1][0])
+      assert.deepEqual([seed, step, without(inverses[1], ['near'])], [seed, step, inverses[0]])
+      // A judge of the old build commits `near`, which both reducers must ignore.
+      if (inverses[1]) undos.push(inverses[1][1][0])
       // A node that has loaded the state must get the same result as one that has computed it.
       const loaded = now.reduce(JSON.parse(JSON.stringify(states[1])), JSON.parse(json))
       states = [before, now].map(({ reduce }, i) => reduce(states[i], JSON.parse(json)))
