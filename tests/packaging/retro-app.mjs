@@ -143,12 +143,12 @@ export const vote = async (page, index) => {
 export const isRejected = (page, message) => page.waitForSelector(`.toast:text-is("${message}")`)
 
 /** Draws a chart, and chooses it in the first card's file input. */
-export const attachChart = (page) =>
-  page.evaluate(async () => {
-    const canvas = new OffscreenCanvas(640, 240)
+export const attachChart = (page, imageHeight = 240) =>
+  page.evaluate(async (imageHeight) => {
+    const canvas = new OffscreenCanvas(640, imageHeight)
     const context = canvas.getContext('2d')
     context.fillStyle = '#e3f3ea'
-    context.fillRect(0, 0, 640, 240)
+    context.fillRect(0, 0, 640, imageHeight)
     for (const [i, height] of [170, 182, 160, 176, 124, 98, 88, 84].entries()) {
       context.fillStyle = i < 4 ? '#9fcdb4' : '#1f7a4d'
       context.beginPath()
@@ -159,7 +159,7 @@ export const attachChart = (page) =>
     const file = new File([await canvas.convertToBlob()], 'chart.png', { type: 'image/png' })
     Object.defineProperty(input, 'files', { value: [file] })
     input.dispatchEvent(new Event('change', { bubbles: true }))
-  })
+  }, imageHeight)
 
 /** Creates a board on the page with the list, and returns its id. */
 export const createBoard = async (page, title = 'Sprint 42') => {

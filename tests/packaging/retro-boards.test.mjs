@@ -1,6 +1,8 @@
 // The production build of the retro example: its list, invitations and status messages.
 // `CONFLUX_SHOTS=FOLDER` saves screenshots.
 import assert from 'node:assert/strict'
+import { writeFileSync } from 'node:fs'
+import path from 'node:path'
 import { it } from 'node:test'
 import { openPage } from '../browser/support.mjs'
 import { eventually } from '../relay/support.mjs'
@@ -13,6 +15,7 @@ import {
   createProject,
   hasCards,
   hasStatus,
+  isRejected,
   join,
   logIn,
   openDevice,
@@ -25,7 +28,8 @@ import {
 const project = createProject()
 await project.run('npm run build')
 
-const VIEWING = 'You can only view this board.'
+const VIEWING = 'text=You can only view this board.'
+const REMOVED = 'h1:text-is("You no longer have access")'
 const UNSENT = 'Offline. Your changes are kept here, and are sent later.'
 
 /** Starts the server, and has Ann create a board with one card. */
@@ -62,6 +66,10 @@ const controlSockets = async (page) => {
   await page.waitForSelector('conflux-avatars [part~=own]')
   return {
     hold: () => (state = 'held'),
+    drop() {
+      state = 'open'
+      held.length = 0
+    },
     async cut() {
       state = 'cut'
       for (const socket of sockets.splice(0)) await socket.close()
@@ -87,6 +95,7 @@ const typeAtEnd = async (page, text) => {
 }
 const hasUnsaved = (page, text) =>
   eventually(async () => (await page.getByLabel('Not saved').inputValue()).trim() === text)
+const boxOf = (page, selector) => page.locator(selector).boundingBox()
 const controlsOf = (page) =>
   page
     .locator('main')
@@ -157,7 +166,12 @@ it('a visitor logs in first, and a stranger sees nothing', async (t) => {
 
   await ben.goto(`${ann.url().replace('boards', 'join')}#guess`)
   await ben.click('text=Join the board')
-  await ben.waitForSelector('.toast:has-text("This link is not valid")')
+  await ben.waitForSelector(
+    '.panel:has-text("This link has expired"):has-text("Ask for a new one")',
+  )
+  await shots(ben, 'expired')
+  await ben.goto(await createLink(ann, 'viewer'))
+  await ben.waitForSelector('text=Join the board')
 
   for (const address of [ann.url(), new URL('/', ann.url()).href]) {
     await ann.context().clearCookies({ name: /^session/ })
@@ -176,13 +190,15 @@ it('an owner invites a viewer, changes their role, and removes them', async (t) 
   await ben.waitForSelector('text=You are invited')
   await shots(ben, 'join')
   await ben.click('text=Join the board')
-  await hasStatus(ben, VIEWING)
+  await ben.waitForSelector(VIEWING)
   await hasCards(ben, 'Went well', ['Friday demos'])
   await ben.waitForSelector('[role=timer]')
   assert.equal(await controlsOf(ben).count(), 0)
   const buttons = await ben.locator('header > button:visible').allTextContents()
   assert.deepEqual(buttons, ['History', 'Members', 'Log out'])
   await shots(ben, 'viewer')
+  const [banner, cards] = [await boxOf(ben, VIEWING), await boxOf(ben, 'main')]
+  assert.ok(banner.y + banner.height <= cards.y, 'the banner is above the cards')
   await ben.click('text=History')
   await ben.getByLabel('Moment').press('Home')
   assert.ok(await ben.getByText('Restore this version').isHidden())
@@ -208,12 +224,13 @@ it('an owner invites a viewer, changes their role, and removes them', async (t) 
   await addCard(ben, 'Actions', 'From Ben')
   await hasCards(ann, 'Actions', ['From Ben'])
   await changeMember(ann, setRole('viewer'))
-  await hasStatus(ben, VIEWING)
+  await ben.waitForSelector(VIEWING)
   assert.equal(await sawRefusal(), false)
 
   const sawLogin = await watchFor(ben, '.login')
   await changeMember(ann, remove)
-  await ben.waitForSelector('h1:text-is("You no longer have access")')
+  await ben.waitForSelector(REMOVED)
+  assert.equal(await ben.locator('.unsaved').count(), 0)
   await shots(ben, 'removed')
   await ben.reload()
   await ben.waitForSelector('text=You cannot open this board')
@@ -302,16 +319,151 @@ it('text that cannot be saved is handed back', async (t) => {
   await hasUnsaved(ben, 'Stays as an editor')
   await ben.click('.unsaved >> text=Close')
   await changeMember(ann, setRole('editor'))
+  await ben.waitForSelector('main textarea:read-write')
+  await ben.waitForSelector('.last', { state: 'detached' })
 
   await meanwhile(' as a member', async () => {
     await changeMember(ann, remove)
     await ann.waitForSelector('dialog li select', { state: 'detached' })
   })
-  await hasStatus(ben, 'You no longer have access. Copy your unsaved text.')
-  await hasCards(ben, 'Actions', ['Stays as a member'])
-  assert.equal(await controlsOf(ben).count(), 0)
+  await ben.waitForSelector(REMOVED)
+  await hasUnsaved(ben, 'Stays as a member')
+  await ben.reload()
+  await hasUnsaved(ben, 'Stays as a member')
+})
+
+/** Ann's board with a second card, and Ben as an editor whose sockets the test controls. */
+const setUpEditor = async (t) => {
+  const { server, ann } = await setUp(t, 'Sprint 44')
+  await addCard(ann, 'Actions', 'Saved')
+  const ben = await join(t, await createLink(ann, 'editor'), 'Ben')
+  const sockets = await controlSockets(ben)
+  await hasCards(ben, 'Actions', ['Saved'])
+  return { server, ann, ben, sockets }
+}
+
+it('a member who is removed while typing gets their text, also after a reload', async (t) => {
+  const { ann, ben, sockets } = await setUpEditor(t)
+  sockets.hold()
+  await typeAtEnd(ben, ' are fun')
+  await addCard(ben, 'Actions', 'Added')
+  await column(ben, 'To improve').getByPlaceholder('Add a card').fill('Half a thou')
+  await changeMember(ann, remove)
+  await ben.waitForSelector(REMOVED)
+  await hasUnsaved(ben, 'Friday demos are fun\nAdded\nHalf a thou')
   await shots(ben, 'removed-unsaved')
   await ben.reload()
-  await hasStatus(ben, 'You no longer have access. Copy your unsaved text.')
-  await hasCards(ben, 'Actions', ['Stays as a member'])
+  await hasUnsaved(ben, 'Friday demos are fun\nAdded\nHalf a thou')
+  assert.equal(await ben.locator('main').count(), 0)
+  await shots(ben, 'removed-reloaded')
+})
+
+it('the cards stay on screen during a change of role', async (t) => {
+  const { ann, ben, sockets } = await setUpEditor(t)
+  await ben.evaluate(() => {
+    globalThis.shown = new Set()
+    new MutationObserver(() => {
+      const fields = [...document.querySelectorAll('main textarea')]
+      globalThis.shown.add(fields.flatMap((it) => (it.checkVisibility() ? it.value : [])).join())
+    }).observe(document, { subtree: true, childList: true })
+  })
+  sockets.hold()
+  await typeAtEnd(ben, '!')
+  await ben.evaluate('shown.clear()')
+  const asked = new Promise((resolve) => ben.route(/conflux.*token/, resolve, { times: 1 }))
+  await changeMember(ann, setRole('viewer'))
+  const request = await asked
+  await shots(ben, 'role-change')
+  assert.deepEqual(await ben.evaluate('[...shown]'), ['Friday demos!,Saved'])
+  sockets.drop()
+  await request.continue()
+  await ben.waitForSelector(VIEWING)
+  await hasUnsaved(ben, 'Friday demos!')
+  await hasCards(ben, 'Went well', ['Friday demos'])
+  for (const texts of await ben.evaluate('[...shown]'))
+    assert.match(texts, /^Friday demos!?,Saved$/)
+})
+
+it('a board with votes and images', async (t) => {
+  const { server, ann } = await setUp(t, 'Sprint 45 of the team for payments')
+  const link = await createLink(ann, 'editor')
+
+  await t.test('the tab has its title', async () => {
+    assert.equal(await ann.title(), 'Sprint 45 of the team for payments')
+  })
+
+  await t.test('an image that is too large', async () => {
+    const file = path.join(project.cwd, 'large.png')
+    writeFileSync(file, Buffer.alloc(26 * 2 ** 20))
+    await ann.setInputFiles('[type=file]', file)
+    await isRejected(ann, 'That image is too large')
+  })
+
+  await t.test('a portrait image is shown whole, and can be removed', async () => {
+    await attachChart(ann, 900)
+    const image = await ann.waitForSelector('img[data-state=ready]')
+    await shots(ann, 'portrait')
+    assert.equal(await image.evaluate((it) => getComputedStyle(it).objectFit), 'contain')
+    await ann.click('text=Remove image')
+    await ann.waitForSelector('text=Add image')
+    await ann.click('text=Undo')
+    await ann.waitForSelector('img[data-state=ready]')
+  })
+
+  await t.test('the open Share dialog shows who joins', async () => {
+    await ann.click('header > button:text-is("Share")')
+    await join(t, link, 'Ben')
+    await ann.waitForSelector('dialog li:has-text("Ben")')
+  })
+  await ann.keyboard.press('Escape')
+
+  await t.test('a cast vote says so', async () => {
+    await ann.click('text=Start voting')
+    await vote(ann, 0)
+    await shots(ann, 'voted')
+    assert.equal(await ann.textContent('[aria-pressed=true]'), 'Voted')
+  })
+
+  await t.test("a phone's header has two rows", async () => {
+    await ann.setViewportSize({ width: 390, height: 760 })
+    assert.ok((await boxOf(ann, 'header')).height < 120)
+  })
+
+  await server.stop()
+  await t.test('nobody votes while disconnected', () =>
+    ann.waitForSelector('[aria-pressed]:disabled'),
+  )
+
+  await t.test('the history without a server', async () => {
+    await ann.click('text=History')
+    await isRejected(ann, 'The history cannot be loaded. Please try again later.')
+  })
+})
+
+it('the list during a double click and an outage', async (t) => {
+  const { server, ann } = await setUp(t, 'Sprint 46')
+  await ann.goto(server.address)
+
+  await t.test('a double click makes one copy', async () => {
+    let copies = 0
+    await ann.route(/duplicate$/, (route) => (copies++, route.continue()))
+    await ann.locator('li:has-text("Sprint 46")').getByText('Duplicate').dblclick()
+    await ann.waitForSelector('text=Copy of Sprint 46')
+    assert.equal(copies, 1)
+  })
+
+  await server.stop()
+  await t.test('a failed Create keeps the title', async () => {
+    await ann.getByPlaceholder('Title of a new board').fill('Sprint 47')
+    await ann.click('text=Create')
+    await hasStatus(ann, 'Offline. This list may be out of date.')
+    await ann.waitForSelector('button:enabled:text-is("Create")')
+    await shots(ann, 'list-offline')
+    assert.equal(await ann.getByPlaceholder('Title of a new board').inputValue(), 'Sprint 47')
+  })
+
+  await t.test('the list notices that the server is back', async (t) => {
+    await startBuilt(t, project, server.port)
+    await hasStatus(ann, '')
+  })
 })

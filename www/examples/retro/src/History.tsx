@@ -11,7 +11,11 @@ type Versions = Past<typeof initial>
 export function History() {
   const board = useBoard()
   const [history, setHistory] = useState<Versions>()
-  const open = () => openHistory(board).then(setHistory, (error) => toast(error.message))
+  const open = () =>
+    openHistory(board).then(setHistory, (error) => {
+      console.warn(error)
+      toast('The history cannot be loaded. Please try again later.')
+    })
   const close = () => {
     history?.close()
     setHistory(undefined)

@@ -1,6 +1,6 @@
 import { listUnsent } from 'conflux-wasm/background'
 import { openFiles } from 'conflux-wasm/files'
-import { useEffect, useState } from 'react'
+import { type MouseEvent, useEffect, useState, useTransition } from 'react'
 import { openBoard } from './board'
 import { type Listed, manage, useList } from './list'
 import { Login, Logout } from './LoginForm'
@@ -21,23 +21,34 @@ async function sendUnsent(boards: Listed[]) {
 
 export function Home() {
   const { boards, problem } = useList()
+  const [title, setTitle] = useState('')
+  const [isCreating, startCreating] = useTransition()
   useEffect(() => void sendUnsent(boards ?? []).catch(console.error), [boards])
   if (problem === 'login') return <Login />
 
-  async function create(form: FormData) {
-    const board = await manage('POST', '/', { title: form.get('title') })
+  async function create() {
+    const board = await manage('POST', '/', { title })
     if (board) location.assign(`/boards/${board.id}`)
   }
   return (
     <div className="home">
+      <title>Your boards</title>
       <header>
         <h1>Your boards</h1>
         <small>{user}</small>
         <Logout />
       </header>
-      <form className="row" action={create}>
-        <input name="title" placeholder="Title of a new board" maxLength={100} required />
-        <button className="primary">Create</button>
+      <form className="row" action={() => startCreating(create)}>
+        <input
+          placeholder="Title of a new board"
+          value={title}
+          onChange={({ target }) => setTitle(target.value)}
+          maxLength={100}
+          required
+        />
+        <button className="primary" disabled={isCreating}>
+          Create
+        </button>
       </form>
       <ul>
         {boards?.toReversed().map((board) => (
@@ -54,11 +65,16 @@ export function Home() {
 
 function Row({ board: { id, title, role, members } }: { board: Listed }) {
   const [isRenaming, setRenaming] = useState(false)
+  const [isCopying, startCopying] = useTransition()
   async function rename(form: FormData) {
     if (await manage('PATCH', `/${id}`, { title: form.get('title') })) setRenaming(false)
   }
-  const duplicate = () =>
-    manage('POST', `/${id}/duplicate`, { title: `Copy of ${title}`.slice(0, 100) })
+  function duplicate({ detail: clicks }: MouseEvent) {
+    if (clicks > 1) return // the copy may be ready before a double click ends
+    startCopying(() =>
+      manage('POST', `/${id}/duplicate`, { title: `Copy of ${title}`.slice(0, 100) }),
+    )
+  }
   const remove = () => confirm(`Delete “${title}” for everybody?`) && manage('DELETE', `/${id}`)
 
   if (isRenaming)
@@ -82,7 +98,9 @@ function Row({ board: { id, title, role, members } }: { board: Listed }) {
         </small>
       </a>
       {role === 'owner' && <button onClick={() => setRenaming(true)}>Rename</button>}
-      <button onClick={duplicate}>Duplicate</button>
+      <button disabled={isCopying} onClick={duplicate}>
+        Duplicate
+      </button>
       {role === 'owner' && <button onClick={remove}>Delete</button>}
     </li>
   )

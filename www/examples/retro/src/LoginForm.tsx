@@ -18,6 +18,7 @@ export function Login() {
   }
   return (
     <form className="panel login" onSubmit={logIn}>
+      <title>Sprint retro</title>
       <h1>Sprint retro</h1>
       <label>
         Name <input name="user" autoComplete="username" required />
@@ -34,6 +35,7 @@ export function Login() {
 
 async function logOut() {
   await logout() // removes this browser's cached boards, and keeps unsent edits for their author
+  sessionStorage.clear() // the unsaved texts of `Status`
   const response = await fetch('/logout', { method: 'POST' }).catch(() => null)
   if (response?.ok) location.reload()
   else toast('You are still logged in, because the server does not answer.')

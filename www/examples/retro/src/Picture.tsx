@@ -1,21 +1,34 @@
+import type { ConfluxError } from 'conflux-wasm'
 import { type FileReference, openFiles } from 'conflux-wasm/files'
 import { useEffect, useRef } from 'react'
 import { type openBoard, useBoard, useCanEdit } from './board'
 import { toast } from './rejected'
 import type { Card } from './state'
 
-async function attach(board: ReturnType<typeof openBoard>, id: string, file: File) {
-  if (!file.type.startsWith('image/')) throw new Error(`${file.name} is not an image`)
-  const image = await openFiles(board).add(file)
-  // Somebody may have moved or edited the card meanwhile, so look it up again.
+type Board = ReturnType<typeof openBoard>
+
+// Somebody may have moved or edited the card during an upload, so this looks it up again.
+function setImage(board: Board, id: string, image?: FileReference) {
+  const change = ({ image: _old, ...card }: Card) => (image ? { ...card, image } : card)
   board.set('columns', (columns) =>
     Object.fromEntries(
       Object.entries(columns).map(([name, cards]) => [
         name,
-        cards.map((card) => (card.id === id ? { ...card, image } : card)),
+        cards.map((card) => (card.id === id ? change(card) : card)),
       ]),
     ),
   )
+}
+
+async function attach(board: Board, id: string, file: File) {
+  if (!file.type.startsWith('image/')) return toast(`${file.name} is not an image`)
+  try {
+    setImage(board, id, await openFiles(board).add(file))
+  } catch (error) {
+    console.warn(error)
+    const isTooLarge = (error as ConfluxError).code === 'TOO_LARGE'
+    toast(isTooLarge ? 'That image is too large' : 'That image could not be added')
+  }
 }
 
 export function StoredImage({ image }: { image: FileReference }) {
@@ -28,7 +41,13 @@ export function StoredImage({ image }: { image: FileReference }) {
 export function Picture({ card }: { card: Card }) {
   const board = useBoard()
   const canEdit = useCanEdit()
-  if (card.image) return <StoredImage image={card.image} />
+  if (card.image)
+    return (
+      <>
+        <StoredImage image={card.image} />
+        {canEdit && <button onClick={() => setImage(board, card.id)}>Remove image</button>}
+      </>
+    )
   if (!canEdit) return null
   return (
     <label className="upload">
@@ -38,7 +57,7 @@ export function Picture({ card }: { card: Card }) {
         accept="image/*"
         onChange={({ target }) => {
           const file = target.files?.[0]
-          if (file) attach(board, card.id, file).catch((error) => toast(error.message))
+          if (file) attach(board, card.id, file)
         }}
       />
     </label>

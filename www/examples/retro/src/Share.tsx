@@ -1,14 +1,18 @@
-import { useRef, useState } from 'react'
-import { type Listed, manage, refresh, useList, useListed } from './list'
+import { useEffect, useRef, useState } from 'react'
+import { api } from './api'
+import { type Listed, manage, refresh, showFailure, useList, useListed } from './list'
 import { Login } from './LoginForm'
 import { toast } from './rejected'
+import { Notice } from './Status'
 import { user } from './user'
 
 export function Title() {
+  const title = useListed()?.title
   return (
     <h1>
+      {title && <title>{title}</title>}
       <a href="/" aria-label="Your boards" />
-      {useListed()?.title}
+      {title}
     </h1>
   )
 }
@@ -111,9 +115,20 @@ function Sharing({ board }: { board: Listed }) {
 
 /** The page of an invitation link. Only the button joins, so that a link preview does not. */
 export function Join({ id }: { id: string }) {
+  const [hasExpired, setExpired] = useState(false)
+  // A new link to the same board differs only in its hash, so it does not reload the page.
+  useEffect(() => {
+    const reset = () => setExpired(false)
+    addEventListener('hashchange', reset)
+    return () => removeEventListener('hashchange', reset)
+  }, [])
   if (useList().problem === 'login') return <Login />
+  if (hasExpired) return <Notice title="This link has expired">Ask for a new one.</Notice>
   async function join() {
-    const board = await manage('POST', `/${id}/join`, { token: location.hash.slice(1) })
+    const board = await api('POST', `/${id}/join`, { token: location.hash.slice(1) }).catch(
+      (error) => (error.cause === 404 ? setExpired(true) : showFailure(error)),
+    )
+    await refresh()
     if (board) location.replace(`/boards/${id}`)
   }
   return (

@@ -1,6 +1,10 @@
 import { useStatus } from 'conflux-wasm/react'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useBoard } from './board'
+import { offerText } from './rejected'
+import type { Card } from './state'
+
+type Columns = Record<string, Card[]>
 
 /** Whether a condition has held for two seconds. Saving a key or reconnecting takes less. */
 function useLasting(condition: boolean) {
@@ -16,18 +20,79 @@ function useLasting(condition: boolean) {
   return condition && hasLasted
 }
 
+/** The texts that the server does not have, including those in the fields for new cards. */
+function unsavedTexts(shown: Columns, saved: Columns) {
+  const stored = new Map(Object.values(saved).flatMap((it) => it.map(({ id, text }) => [id, text])))
+  const cards = Object.values(shown).flat()
+  const changed = cards.filter(({ id, text }) => stored.get(id) !== text)
+  const drafts = [...document.querySelectorAll<HTMLInputElement>('main [name=text]')]
+  return [...changed.map(({ text }) => text), ...drafts.map(({ value }) => value)]
+}
+
+/**
+ * When the server removes a member or changes their role, Conflux drops the page's copy of the
+ * board. This returns the last cards until they are back, and gives a removed user their text.
+ */
+function useLastCards() {
+  const board = useBoard()
+  const [lastCards, setLastCards] = useState<Columns>()
+  useEffect(() => {
+    const key = `unsaved:${location.pathname}`
+    let last: { shown: Columns; saved: Columns } | undefined
+    const offered = new Set<string>()
+    function update() {
+      const { connected, denial, pending } = board.status()
+      // Only the node tells of the drop. The document's own `hasState` stays true.
+      const hasCopy = board.node?.status().hasState
+      if (hasCopy) last = { shown: board.get().columns, saved: board.getState().columns }
+      setLastCards(hasCopy ? undefined : last?.shown)
+      if (connected) offered.clear()
+      if (denial !== 'forbidden') return
+      // After a reload, the edits are still pending, but their cards may be gone.
+      const stored: string[] = pending > 0 ? JSON.parse(sessionStorage.getItem(key) ?? '[]') : []
+      for (const text of last ? unsavedTexts(last.shown, last.saved) : stored) {
+        if (!offered.has(text)) offerText(text)
+        offered.add(text)
+      }
+      if (last) sessionStorage.setItem(key, JSON.stringify([...offered]))
+    }
+    update()
+    return board.subscribe(update)
+  }, [board])
+  return lastCards
+}
+
+function LastCards({ columns }: { columns: Columns }) {
+  return (
+    <main className="last">
+      {Object.entries(columns).map(([name, cards]) => (
+        <section key={name}>
+          <h2>{name}</h2>
+          <ul>
+            {cards.map(({ id, text }) => (
+              <li key={id}>
+                <textarea aria-label="Card" value={text} readOnly />
+              </li>
+            ))}
+          </ul>
+        </section>
+      ))}
+    </main>
+  )
+}
+
 /** Shows the board with a line about its status, or else why there is no board. */
 export function Status({ children }: { children: ReactNode }) {
   const { hasState, connected, pending, access, denial, outdated, error } = useStatus(useBoard())
+  const lastCards = useLastCards()
   const isOffline = useLasting(!connected)
   const isUnsaved = useLasting(pending > 0)
   const [hadAccess, setHadAccess] = useState(false)
   if (connected && !hadAccess) setHadAccess(true)
 
   if (error?.code === 'ROOM_DELETED') return <Notice title="This board was deleted" />
-  // The board stays while it has unsaved text, which the user may want to copy.
-  if (denial === 'forbidden' && pending === 0)
-    return hadAccess ? (
+  if (denial === 'forbidden')
+    return hadAccess || pending > 0 ? (
       <Notice title="You no longer have access">
         The owner has removed you, or has deleted the board.
       </Notice>
@@ -40,18 +105,18 @@ export function Status({ children }: { children: ReactNode }) {
   function describe() {
     if (outdated) return 'There is a new version. Please reload the page.'
     if (error) return 'This board has stopped working. Please reload the page.'
-    if (denial === 'forbidden') return 'You no longer have access. Copy your unsaved text.'
     if (access === 'denied') return 'The server cannot check your access. Trying again…'
     if (isOffline && !hasState) return 'Connecting…'
     if (isOffline && pending > 0) return 'Offline. Your changes are kept here, and are sent later.'
     if (isOffline) return 'Offline. Reconnecting…'
     if (isUnsaved) return 'Saving your changes…'
-    if (access === 'read') return 'You can only view this board.'
     return hasState ? '' : 'Loading…'
   }
   return (
     <>
-      {(hasState || pending > 0) && children}
+      {access === 'read' && <p className="banner">You can only view this board.</p>}
+      {hasState && children}
+      {lastCards && <LastCards columns={lastCards} />}
       <p className="status" role="status">
         {describe()}
       </p>

@@ -4,5 +4,5 @@ export async function api(method: string, path: string, body?: object) {
   const response = await fetch(`/api/boards${path}`, init)
   if (response.ok) return response.json()
   const { error = 'That failed. Try again' } = await response.json().catch(() => ({}))
-  throw new Error(error)
+  throw new Error(error, { cause: response.status })
 }

@@ -13,6 +13,7 @@ if (stored.user !== user) localStorage.removeItem('boards') // after a logout
 
 let list: List = stored.user === user ? { boards: stored.boards } : {}
 let requests = 0
+let timer: ReturnType<typeof setTimeout>
 const listeners = new Set<() => void>()
 
 export async function refresh() {
@@ -24,15 +25,20 @@ export async function refresh() {
   if (boards) localStorage.setItem('boards', JSON.stringify({ user, boards }))
   list = boards ? { boards } : { ...list, problem: response?.status === 401 ? 'login' : 'offline' }
   for (const listener of listeners) listener()
+  // Nothing tells the page that the server is back, or that somebody has joined.
+  clearTimeout(timer)
+  const isWaiting = list.problem === 'offline' || document.querySelector('.share[open]')
+  if (isWaiting) timer = setTimeout(refresh, 3000)
 }
 for (const event of ['focus', 'online']) addEventListener(event, refresh)
 refresh()
 
+export const showFailure = (error: Error) =>
+  toast(error instanceof TypeError ? 'The server does not answer' : error.message)
+
 /** Calls the API, and updates the list. After a failure, it tells the user and returns nothing. */
 export async function manage(...request: Parameters<typeof api>) {
-  const result = await api(...request).catch((error) =>
-    toast(error instanceof TypeError ? 'The server does not answer' : error.message),
-  )
+  const result = await api(...request).catch(showFailure)
   await refresh()
   return result
 }

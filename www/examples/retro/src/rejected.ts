@@ -27,16 +27,18 @@ export function toast(message: string) {
   setTimeout(() => element.remove(), 4000)
 }
 
-/** Shows the texts of a rejected edit until the user closes them, and does not take the focus. */
 function offerCopy({ dropped = [], unconfirmed = [] }: RejectedChange) {
   // A value is the text of a card, or a list of added cards. Those may have the shape of the
   // release that made them, so if you rename `text`, read both names here.
-  for (const value of [...dropped, ...unconfirmed].flatMap(({ value }) => value ?? [])) {
-    const text = typeof value === 'string' ? value : (value as Card).text
-    if (!text) continue
-    const field = document.querySelector<HTMLTextAreaElement>('.unsaved textarea') ?? createField()
-    if (!field.value.includes(`${text}\n`)) field.value += `${text}\n`
-  }
+  for (const value of [...dropped, ...unconfirmed].flatMap(({ value }) => value ?? []))
+    offerText(typeof value === 'string' ? value : (value as Card).text)
+}
+
+/** Shows a text until the user closes it, and does not take the focus. */
+export function offerText(text?: string) {
+  if (!text) return
+  const field = document.querySelector<HTMLTextAreaElement>('.unsaved textarea') ?? createField()
+  if (!field.value.includes(`${text}\n`)) field.value += `${text}\n`
 }
 
 function createField() {
