@@ -1,6 +1,7 @@
 // What an older version of the app has left unsent is converted, or handed back.
 /* global board */
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { after, describe, it } from 'node:test'
 import { eventually as until } from '../relay/support.mjs'
 import { FAILS, MILK, appOf, finish, setUp, work } from './migrated-app.mjs'
@@ -115,25 +116,26 @@ describe('unsent work is converted', () => {
   })
 
   for (const [problem, respond] of [
-    ['fails', (route) => route.abort()],
-    ['hangs', () => {}],
+    ['fails', (response) => void response.destroy()],
+    ['hangs', (response) => once(response, 'close').then(() => '')],
   ])
     it(`by a later page, if the download of the code for that ${problem}`, async (t) => {
-      const { openOffline, open, release, connection, cards } = await setUp(t, browser)
+      const { openOffline, open, release, connection, cards, converter } = await setUp(t, browser)
       const old = await openOffline()
       await work(old, MILK)
       await closePage(old)
       await release(2)
       connection.set('up')
       const warnings = []
+      converter.respond = respond
       const blocked = await open(2, '', (page) => {
         page.on('console', (message) => warnings.push(message.text()))
-        return page.route('**/sharedmigration.js', respond)
       })
       assert.deepEqual(await finish(blocked), [])
       assert.match(warnings.join(), /older version's edits stay in storage/)
       assert.deepEqual(await cards(), [{ body: 'Buy' }])
       await closePage(blocked)
+      converter.respond = undefined
       assert.deepEqual(await finish(await open(2)), [])
       assert.deepEqual(await cards(), [{ body: 'Buy milk' }])
     })

@@ -47,7 +47,10 @@ const PAGE = `<!doctype html><script type="module">
 </script>`
 
 export const setUp = async (t, browser, startServer = appServer) => {
-  const [origin, data] = [await serve(t, packageDir, { '/': PAGE }), folderWith()]
+  /** A test can set `respond` to answer the request for the code that converts unsent edits. */
+  const converter = {}
+  const routes = { '/': PAGE, '/sharedmigration.js': (response) => converter.respond?.(response) }
+  const [origin, data] = [await serve(t, packageDir, routes), folderWith()]
   let server, rules
   const deploy = async (version, changes, port = 0) => {
     rules = { ...appOf(version), ...changes }
@@ -86,6 +89,7 @@ export const setUp = async (t, browser, startServer = appServer) => {
     open,
     asBob,
     connection,
+    converter,
     /** A page of version 1 that has lost its connection. */
     async openOffline() {
       const page = await open(1)
