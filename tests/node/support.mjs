@@ -120,7 +120,8 @@ export const closeAll = (nodes) => Promise.all(nodes.map((node) => node.close())
 
 /** Returns a port on which nobody listens. It is none of those that systems give to outgoing connections. */
 export const freePort = async () => {
-  const port = 10_000 + Math.floor(Math.random() * 14_000)
+  // Browsers and `fetch` refuse port 10080.
+  const port = 10_100 + Math.floor(Math.random() * 13_900)
   const server = net.createServer().listen(port, '127.0.0.1')
   try {
     await once(server, 'listening')
