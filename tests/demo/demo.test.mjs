@@ -88,7 +88,7 @@ it('one command installs and serves the retro board', async (t) => {
   await first.fill('[name=user]', 'Ann')
   await first.fill('[name=password]', 'demo')
   await first.keyboard.press('Enter')
-  await first.fill('[name=title]', 'Demo')
+  await first.getByPlaceholder('Title of a new board').fill('Demo')
   await first.keyboard.press('Enter')
   const text = 'First card'
   await first.fill('section input', text)
