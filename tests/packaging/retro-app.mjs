@@ -163,7 +163,8 @@ export const attachChart = (page, imageHeight = 240) =>
 
 /** Creates a board on the page with the list, and returns its id. */
 export const createBoard = async (page, title = 'Sprint 42') => {
-  await page.getByPlaceholder('Title of a new board').fill(title)
+  // In Firefox, `fill` assigns the value, which React does not take for the user's input.
+  await page.getByPlaceholder('Title of a new board').pressSequentially(title)
   await page.click('text=Create')
   await page.waitForSelector(`h1:text-is("${title}")`)
   return page.url().split('/').at(-1)
