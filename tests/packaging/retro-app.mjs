@@ -14,6 +14,19 @@ const tools = process.env.CONFLUX_PACKAGING
 const browser = await launch()
 after(() => browser.close())
 
+/** The browser profiles that each test has opened. */
+const profiles = new WeakMap()
+const profilesOf = (t) => profiles.get(t) ?? profiles.set(t, []).get(t)
+
+/**
+ * Starts an app's server, which stops after the test's pages have closed. Otherwise a page that is
+ * still downloading Conflux would report the failed download, and fail the test.
+ */
+export const startServer = (t, command, args, options) => {
+  t.after(() => Promise.all(profilesOf(t).map((context) => context.close())))
+  return start(t, command, args, { ...options, killSignal: 'SIGTERM' })
+}
+
 /** A project with these files of the example, or with all. */
 export const createProject = (names = ['.']) => {
   const cwd = mkdtempSync(path.join(tools, 'retro-'))
@@ -32,7 +45,7 @@ export const createProject = (names = ['.']) => {
     async serve(t, command = 'dev', port) {
       port ??= await freePort()
       const args = [command, '--host', '127.0.0.1', '--port', port]
-      const server = start(t, 'vite', args, { cwd, env, killSignal: 'SIGTERM' })
+      const server = startServer(t, 'vite', args, { cwd, env })
       await server.logged(/Local/)
       return Object.assign(server, { port, address: `http://127.0.0.1:${port}/` })
     },
@@ -44,10 +57,9 @@ export const startBuilt = async (t, { cwd, env }, port) => {
   port ??= await freePort()
   const [SESSION_SECRET, SEAL_KEY] = ['a', 'b'].map((it) => it.repeat(64))
   const USERS = '{ "Ann": "demo", "Ben": "demo", "Cleo": "demo" }'
-  const server = start(t, process.execPath, ['dist-server/start.js'], {
+  const server = startServer(t, process.execPath, ['dist-server/start.js'], {
     cwd,
     env: { ...env, PORT: port, SESSION_SECRET, SEAL_KEY, USERS },
-    killSignal: 'SIGTERM',
   })
   const address = `http://127.0.0.1:${port}/`
   await eventually(() => fetch(address).catch(() => false))
@@ -79,6 +91,7 @@ export const shots = async (page, name) => {
 /** Opens the board in a new browser profile. */
 export const openDevice = async (t, address, options) => {
   const context = await browser.newContext({ viewport: { width: 1160, height: 620 }, ...options })
+  profilesOf(t).push(context)
   t.after(() => context.close())
   return openPage(context, address)
 }
@@ -86,6 +99,7 @@ export const openDevice = async (t, address, options) => {
 /** The same, but the page's engine waits until the test calls `page.loadEngine()`. */
 export const openFirstView = async (t, address) => {
   const context = await openContext(t, browser)
+  profilesOf(t).push(context)
   const loadEngine = await holdWasm(context)
   return Object.assign(await openPage(context, address), { loadEngine })
 }

@@ -6,7 +6,7 @@ import { it } from 'node:test'
 import { openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
 import { needsEachSecret } from '../relay/secrets.mjs'
-import { eventually, start } from '../relay/support.mjs'
+import { eventually } from '../relay/support.mjs'
 import {
   addCard,
   attachChart,
@@ -22,6 +22,7 @@ import {
   logIn,
   openDevice,
   openFirstView,
+  startServer,
   vote,
 } from './retro-app.mjs'
 import { EXAMPLE, steps } from './tutorial-steps.mjs'
@@ -101,6 +102,8 @@ step(2, async (t, open, { address }) => {
 
   await two.goto(boardAt(address))
   await addCard(two, 'Actions', 'Elsewhere')
+  // The new card shows at once, but cards from storage would only show after loading.
+  await fromBoard(two, 'board.ready().then(() => board.settled())')
   await hasCards(two, 'Actions', ['Elsewhere'])
 })
 
@@ -216,10 +219,9 @@ it(`9. ${steps[8].title}`, async (t) => {
   for (const command of commands.slice(0, -1)) await project.run(command)
 
   const PORT = await freePort()
-  start(t, 'env', commands.at(-1).split(' '), {
+  startServer(t, 'env', commands.at(-1).split(' '), {
     cwd: project.cwd,
     env: { ...project.env, PORT, ...SECRETS },
-    killSignal: 'SIGTERM',
   })
   const address = boardAt(`http://127.0.0.1:${PORT}/`)
   await eventually(() => fetch(address).catch(() => false))
