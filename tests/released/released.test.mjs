@@ -10,7 +10,6 @@ import { promisify } from 'node:util'
 import { needs } from '../needs.mjs'
 import { startPostgres } from '../node/postgres.mjs'
 import { packageDir } from '../node/support.mjs'
-import { EXCEPTIONS } from './exceptions.mjs'
 
 const here = path.dirname(fileURLToPath(import.meta.url))
 
@@ -24,6 +23,7 @@ const ADDED = {
   '4dcc88e': ['server-data', 'files.room'],
   '802b3c9': ['shared-data/rested', 'shared-data/crashed', 'shared-data/sealed'],
   '430e2c1': ['method-data/rested', 'method-data/crashed'],
+  c293a28: [],
 }
 const releases = Object.keys(ADDED)
 /** @param {string} release */
@@ -33,7 +33,7 @@ const fixturesOf = (release) =>
 it('has every fixture of every release, and none that Git ignores', async () => {
   const entries = await readdir(here, { withFileTypes: true })
   const folders = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name)
-  assert.deepEqual(new Set([...folders, ...Object.keys(EXCEPTIONS)]), new Set(releases))
+  assert.deepEqual(new Set(folders), new Set(releases))
   const fixtures = releases.flatMap((name) => fixturesOf(name).map((it) => `${name}/${it}`))
   const missing = fixtures.filter((it) => !existsSync(path.join(here, it)))
   const files = await readdir(here, { recursive: true })
