@@ -28,12 +28,12 @@ const listen = async (t, handler) => {
   return web
 }
 
-/** `sub` finds the user in the request. With `asOption`, the steps are in `middleware`. */
-const inExpress = async (t, steps, sub, { asOption, ...options } = {}) => {
+/** `sub` finds the user in the request. */
+const inExpress = async (t, steps, sub, options) => {
   const authorize = (request) => ({ sub: sub(request), role: 'write' })
-  const server = await appServer(t, { authorize, middleware: asOption ? steps : [], ...options })
+  const server = await appServer(t, { authorize, ...options })
   const app = express().set('env', 'test').set('trust proxy', 1)
-  if (!asOption) app.use('/conflux', steps, server.express())
+  app.use('/conflux', steps, server.express())
   const web = await listen(t, app)
   server.attach(web)
   return Object.assign(server, { site: siteOf(web) })
@@ -100,37 +100,28 @@ it("Auth0's OpenID library says that nobody is logged in", async (t) => {
   assert.deepEqual([await refusalOf(t, site), errors], ['UNAUTHORIZED 401', []])
 })
 
-for (const asOption of [false, true]) {
-  const where = asOption ? 'in `middleware`' : 'before `server.express()`'
+it('express-jwt refuses an expired token with 401', async (t) => {
+  const check = require('express-jwt').expressjwt({ secret, algorithms: ['HS256'] })
+  const { site, errors } = await inExpress(t, [check], (it) => it.auth.sub)
+  assert.equal((await requestToken(site, await bearer(600))).status, 200)
+  assert.deepEqual([await refusalOf(t, site, await bearer(-600)), errors], ['UNAUTHORIZED 401', []])
+})
 
-  it(`express-jwt ${where} refuses an expired token with 401`, async (t) => {
-    const check = require('express-jwt').expressjwt({ secret, algorithms: ['HS256'] })
-    const { site, errors } = await inExpress(t, [check], (it) => it.auth.sub, { asOption })
-    assert.equal((await requestToken(site, await bearer(600))).status, 200)
-    assert.deepEqual(
-      [await refusalOf(t, site, await bearer(-600)), errors],
-      ['UNAUTHORIZED 401', []],
-    )
-  })
-
-  for (const name of ['cookie-session', 'express-session']) {
-    it(`${name} ${where} keeps its cookie secure behind HTTPS`, async (t) => {
-      const session = require(name)({
-        secret,
-        resave: false,
-        saveUninitialized: false,
-        cookie: { secure: 'auto' },
-      })
-      const { site } = await inExpress(t, [session], (it) => (it.session.user = 'ann'), {
-        asOption,
-      })
-      for (const protocol of ['https', 'http']) {
-        const { headers } = await requestToken(site, { 'x-forwarded-proto': protocol })
-        const areSecure = new Set(headers.getSetCookie().map((it) => /; secure/i.test(it)))
-        assert.deepEqual([...areSecure], [protocol === 'https'])
-      }
+for (const name of ['cookie-session', 'express-session']) {
+  it(`${name} keeps its cookie secure behind HTTPS`, async (t) => {
+    const session = require(name)({
+      secret,
+      resave: false,
+      saveUninitialized: false,
+      cookie: { secure: 'auto' },
     })
-  }
+    const { site } = await inExpress(t, [session], (it) => (it.session.user = 'ann'))
+    for (const protocol of ['https', 'http']) {
+      const { headers } = await requestToken(site, { 'x-forwarded-proto': protocol })
+      const areSecure = new Set(headers.getSetCookie().map((it) => /; secure/i.test(it)))
+      assert.deepEqual([...areSecure], [protocol === 'https'])
+    }
+  })
 }
 
 it("Fastify's hooks run, on each of its servers", async (t) => {

@@ -285,6 +285,8 @@ describe('createServer', { timeout: 180_000 }, () => {
       [{ authorize: undefined }, /`authorize` is required/],
       [{ reduce: undefined }, /`reduce` is required/],
       [{ port: 3000 }, /createServer\(\) has no option `port`/],
+      [{ middleware: [() => {}] }, /no option `middleware`: .* `server.express\(\)`/],
+      [{ rooms: { a: { middleware: [() => {}] } } }, /no option `middleware`/],
       [{ allowOrigins: ['https://example.org/'] }, /`allowOrigins` must be a list of origins/],
       [{ bus: 'redis://127.0.0.1' }, /`bus` needs `key`/],
       [{ url: 'ws://127.0.0.1/ws', key: secret }, /`data` is for the server's own relay/],

@@ -37,7 +37,6 @@ const OPTIONS = {
  * @type {typeof OPTIONS}
  */
 const LISTS = {
-  middleware: ['functions', isFunction],
   allowOrigins: ['origins such as "https://example.org", without a final slash', isOrigin],
   relayArgs: [
     'flags and values, such as ["--max-file", "50MB"]',
@@ -123,6 +122,11 @@ const servicesOf = ({ rooms = '*', ...common }) => {
 /** @param {ServerOptions} given */
 export const readOptions = (given) => {
   if (isMissing(given?.authorize) && !given?.allowBackend) throw invalid('`authorize` is required')
+  // An app whose login check is in that list must not start without it.
+  if (Object(given).middleware !== undefined)
+    throw invalid(
+      'createServer() has no option `middleware`: pass those functions to `app.use`, followed by `server.express()`',
+    )
   const options = withMs(given)
   for (const [name, [expected, isValid]] of Object.entries(OPTIONS)) {
     const value = Reflect.get(options, name)
@@ -138,7 +142,7 @@ export const readOptions = (given) => {
   }
   if (options.onError !== undefined) checkFunction('onError', options.onError)
   checkRelay(options)
-  const { middleware = [], path = DEFAULT_PATH, data = 'conflux-data' } = options
+  const { path = DEFAULT_PATH, data = 'conflux-data' } = options
   const flags = {
     '--files': options.files,
     '--history': options.history,
@@ -148,5 +152,5 @@ export const readOptions = (given) => {
   const relayArgs = [...(options.relayArgs ?? []), ...ownArgs.flat()].map(String)
   const allowOrigins = options.allowOrigins?.map(normalized) ?? []
   const services = servicesOf(options).map(withMs)
-  return { ...options, middleware, allowOrigins, path, data, relayArgs, services }
+  return { ...options, allowOrigins, path, data, relayArgs, services }
 }

@@ -237,7 +237,7 @@ export class Gateway {
   async #sendToken(request, response, { query }, framework) {
     response.setHeader(TOKEN_HEADER, 'accepted')
     const forApp = framework?.request ?? request
-    const asked = { request, response, forApp, query, revocations: () => this.revocations }
+    const asked = { forApp, query, revocations: () => this.revocations }
     const [status, text] = await answerToken(this.#settings, asked)
     const room = query.get('room') ?? ''
     const page = { token: text, room, version: Number(query.get('firstView')) }

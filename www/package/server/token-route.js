@@ -1,15 +1,12 @@
 // The route at which a page gets its token: asks the app's `authorize`, and signs its answer.
 import { fail } from '../common/errors.js'
 import { describe } from '../common/options.js'
-import { runMiddleware } from './middleware.js'
 
-/** @import { IncomingMessage, ServerResponse } from 'node:http' */
-/** @import { Authorize, Middleware } from '../types/server.js' */
+/** @import { Authorize } from '../types/server.js' */
 /** @import { Report } from './reporting.js' */
 /**
  * @typedef {object} TokenSettings
  * @property {Authorize<any>} [authorize]
- * @property {Middleware[]} middleware
  * @property {boolean} allowsDevUsers
  * @property {(room: string) => boolean} serves
  * @property {(room: string, user: any, issuedAt: () => number) => Promise<string>} sign
@@ -17,8 +14,6 @@ import { runMiddleware } from './middleware.js'
  */
 /**
  * @typedef {object} TokenRequest
- * @property {IncomingMessage} request
- * @property {ServerResponse} response
  * @property {unknown} forApp What `authorize` gets as the request.
  * @property {URLSearchParams} query
  * @property {() => number} revocations How often `revokeAccess` has been called.
@@ -26,22 +21,19 @@ import { runMiddleware } from './middleware.js'
 /** @typedef {[status: number, text: string]} Answer A token, or why there is none. */
 
 export const NOT_SERVED = 'this room is not in the option `rooms`'
-const REFUSALS = { 401: 'log in first', 403: 'this user has no access to this room' }
 
 /** @type {(settings: TokenSettings, asked: TokenRequest, room: string) => Promise<Answer>} */
-const decide = async (settings, { request, response, forApp, query, revocations }, room) => {
-  const { authorize, middleware, allowsDevUsers, serves, sign } = settings
+const decide = async (settings, { forApp, query, revocations }, room) => {
+  const { authorize, allowsDevUsers, serves, sign } = settings
   const devUser = query.get('user')
   if (!authorize) return [404, 'this server has no `authorize`: give the channel a `tokenUrl`']
   if (devUser !== null && !allowsDevUsers)
     return [403, 'development users work only under `vite dev`']
   if (!serves(room)) return [404, NOT_SERVED]
   const [askedAt, revokedBefore] = [Date.now(), revocations()]
-  const refused = await runMiddleware(middleware, request, response)
-  if (refused) return [refused, REFUSALS[refused]]
   const user = await authorize(forApp, room, devUser || undefined)
-  if (!user || (!user.sub && user.sub !== 0)) return [401, REFUSALS[401]]
-  if (!user.role) return [403, REFUSALS[403]]
+  if (!user || (!user.sub && user.sub !== 0)) return [401, 'log in first']
+  if (!user.role) return [403, 'this user has no access to this room']
   // The app may have decided before a revocation, which covers only tokens with an earlier date.
   return [200, await sign(room, user, () => (revocations() > revokedBefore ? askedAt : Date.now()))]
 }

@@ -323,11 +323,6 @@ export interface ServerSettings {
     user: User & { sub: string | number },
     room: string,
   ): PublicProfile | null | undefined | Promise<PublicProfile | null | undefined>
-  /**
-   * Runs before `authorize`, with Node's own request and response.
-   * @deprecated Mount `server.express()` after your middleware, so that both get Express's.
-   */
-  middleware?: Middleware[]
   /** Other origins whose pages may connect with their user's cookies. Default: none. */
   allowOrigins?: string[]
   /** The URL path under which the server has its routes. Default `/conflux`. */
