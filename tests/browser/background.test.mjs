@@ -273,23 +273,23 @@ for (const [failure, method] of [
         }
         const options = { offline: 'una', storage: 'memory' }
         const refused = []
-        const abandon = (word, timeout) => {
+        const abandon = (words, timeout) => {
           const node = create(method, options)
           node.on('error', () => {})
-          node.on('refused', ({ args, error }) => refused.push(error.code, ...args))
-          node.perform('add', [word], () => {})
+          node.on('rejected', ({ args, error }) => refused.push(error.code, ...args))
+          for (const word of words) node.perform('add', [word])
           return background.closeInBackground(node, { timeout })
         }
         line.isDown = true
-        await abandon('a', 0)
+        await abandon(['a', 'z'], 0)
         line.isDown = false
-        await Promise.all([abandon('b'), abandon('c')])
+        await Promise.all([abandon(['b']), abandon(['c'])])
         IDBObjectStore.prototype[method] = original
         globalThis.reportError = reportError
         return [refused, await read(method)]
       }, method),
       [
-        ['OUTCOME_UNKNOWN', 'a'],
+        ['OUTCOME_UNKNOWN', 'a', 'OUTCOME_UNKNOWN', 'z'],
         ['b', 'c'],
       ],
     )

@@ -56,7 +56,7 @@ describe('performs that outlive their page', () => {
           reduce: (state = [], action) => (action === null ? state : [...state, action]),
         })
         globalThis.refused = []
-        node.on('refused', ({ name, args, error }) =>
+        node.on('rejected', ({ name, args, error }) =>
           globalThis.refused.push([name, args, error.message]),
         )
         globalThis.node = node

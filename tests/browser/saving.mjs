@@ -57,7 +57,7 @@ export const prepare = (page, options) =>
         reduce,
       })
       node.on('error', ({ code }) => globalThis.errors.push(code))
-      node.on('refused', ({ args, error }) => globalThis.refused.push([error.code, ...args]))
+      node.on('rejected', ({ args, error }) => globalThis.refused.push([error.code, ...args]))
       return (globalThis.node = node)
     }
   }, options)

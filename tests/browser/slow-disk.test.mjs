@@ -81,7 +81,7 @@ const leaveWhileStalled = async (t, room, script, leave = (page) => page.reload(
 const reopen = (page) =>
   page.evaluate(async () => {
     const refused = []
-    start().on('refused', ({ args }) => refused.push(args))
+    start().on('rejected', ({ args }) => refused.push(args))
     await node.ready
     await node.settled()
     const state = node.getState()

@@ -49,7 +49,7 @@ const open = async (context, room, version, offline) => {
           ...app,
           methods: { ...app.methods, show },
         })
-        node.on('refused', ({ args, error }) => refused.push([error.code, ...args]))
+        node.on('rejected', ({ args, error }) => refused.push([error.code, ...args]))
         node.on('error', () => {})
         window.undo = createUndo(node, { invert: ({ text }) => ['remove', [text]] })
         return (window.node = node)

@@ -176,7 +176,9 @@ for (const offline of [false, true]) {
     const next = await open(context, offline)
     const visit = (room) => {
       globalThis.refused ??= []
-      start(room).on('refused', ({ error }) => globalThis.refused.push(error.code))
+      start(room).on('rejected', ({ args, error }) => {
+        if (args[0] !== 'new') globalThis.refused.push(error.code)
+      })
       return node.perform('add', ['new']).then(
         () => node.getState(),
         ({ code }) => node.close().then(() => code),

@@ -314,8 +314,11 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
       await leader.perform('append', ['to be read'])
       await follower.read()
       assert.ok(follower.getState().includes('to be read'))
-      const args = await new Promise((resolve) => follower.read((...a) => resolve(a)))
-      assert.deepEqual(args, [null])
+    })
+
+    it('read(callback) and the event refused throw, so that no program waits for them', () => {
+      assert.throws(() => follower.read(() => {}), { code: 'INVALID_ARGUMENT', message: /use `await node.read\(\)`/ })
+      assert.throws(() => follower.on('refused', () => {}), { code: 'INVALID_ARGUMENT', message: /and rejected, and got "refused"/ })
     })
 
     describe('status and on', () => {
@@ -375,7 +378,7 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         assert.equal(heard.leader.at(-1), first.status().id)
         assert.ok(heard.leader.every((id, i) => id !== heard.leader[i - 1]), 'each change once')
         assert.ok(heard.status.length > 0)
-        assert.throws(() => some[0].on('weather', () => {}), /accepts the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending, rejected and refused/)
+        assert.throws(() => some[0].on('weather', () => {}), /accepts the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending and rejected/)
         await closeAll(some)
       })
 

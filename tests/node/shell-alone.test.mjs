@@ -575,18 +575,17 @@ describe('perform and read', () => {
   it('are settled once, as callbacks', () => {
     const { node, core, hooks } = make()
     const calls = []
-    const ask = (what) => {
-      const result = what === 'read' ? node.read((...args) => calls.push(args)) : node.perform('append', (...args) => calls.push(args))
+    const ask = () => {
+      const result = node.perform('append', (...args) => calls.push(args))
       assert.equal(result, undefined)
       return last(core)[1]
     }
-    const tickets = [ask(), ask(), ask(), ask('read')]
+    const tickets = [ask(), ask(), ask()]
     hooks.action(tickets[0], '"x"')
     hooks.action(tickets[0], '"y"')
     hooks.nothing(tickets[1])
     hooks.failed(tickets[2], 'CODE', 'words')
-    hooks.nothing(tickets[3])
-    assert.deepEqual(calls.map((args) => args.map((arg) => arg?.code ?? arg)), [[null, 'x'], [null], ['CODE'], [null]])
+    assert.deepEqual(calls.map((args) => args.map((arg) => arg?.code ?? arg)), [[null, 'x'], [null], ['CODE']])
   })
 })
 
@@ -624,7 +623,7 @@ describe('listeners', () => {
   it('are asked for by name, with a function', () => {
     const { node } = make()
     assert.throws(() => node.on('weather', () => {}), {
-      code: 'INVALID_ARGUMENT', message: 'on() accepts the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending, rejected and refused, and got "weather"',
+      code: 'INVALID_ARGUMENT', message: 'on() accepts the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending and rejected, and got "weather"',
     })
     assert.throws(() => node.on('status', 5), { code: 'INVALID_ARGUMENT', message: 'on() expects a function, and got 5' })
     assert.throws(() => node.subscribe(null), { code: 'INVALID_ARGUMENT', message: 'subscribe() expects a function, and got nothing' })

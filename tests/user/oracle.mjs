@@ -6,7 +6,7 @@ const BUGS = /UNCAUGHT|DIVERGED|CRASHED|REDUCER_FAILED|MIGRATION_FAILED|INVALID/
 
 /**
  * Whether the app was told that this work failed. `CLOSED` does not count: it goes to a component
- * that is gone, and a background node must finish the perform, store it or emit `refused`.
+ * that is gone, and a background node must finish the perform, store it or emit `rejected`.
  */
 export const wasReported = (work, notices) =>
   notices.some(({ code, steps }) => code !== 'CLOSED' && steps.includes(work.step))

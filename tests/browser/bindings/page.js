@@ -110,7 +110,7 @@ globalThis.reset = async (library, id) => {
         const node = store
           ? store.connect({ channel: channel(room) })
           : conflux({ ...model, channel: channel(room) })
-        node.on('refused', ({ args }) => app.lost.push(args[0].text))
+        node.on('rejected', ({ args }) => app.lost.push(args[0].text))
         return track(node, room)
       }
       document.querySelector('button').onclick = () =>

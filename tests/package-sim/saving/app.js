@@ -18,7 +18,7 @@ Object.assign(globalThis, { closeInBackground, logout })
 /** Makes the page's node. `observe` gets what happens to it. */
 globalThis.start = (options, observe) => {
   const node = conflux({ ...options, methods, reduce, optimistic: true })
-  for (const event of ['error', 'refused', 'rejected', 'provisional', 'divergence'])
+  for (const event of ['error', 'rejected', 'provisional', 'divergence'])
     node.on(event, (value) => observe(event, value))
   return node
 }

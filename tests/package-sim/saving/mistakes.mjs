@@ -135,7 +135,7 @@ export const MISTAKES = [
     failure: /emits `rejected`/,
     conditions: { isRoom: true, offline: true, users: 'logout' },
     file: 'events.js',
-    from: 'if (tickets.stored.has(refusal.error)) return',
+    from: 'tickets.stored.has(refusal.error) || ',
     to: '',
   },
   {

@@ -145,8 +145,7 @@ export class Oracle {
   observe(page, event, value) {
     const { world } = this
     if (event === 'provisional') return this.checkView(page)
-    if (event === 'rejected') return this.#checkRejected(page, value)
-    if (event === 'refused') {
+    if (event === 'rejected') {
       const op = this.ops.get(value.args[0])
       world.note(
         `page ${page.name} reports ${op?.name}: ${value.error.code}: ${value.error.message}`,
@@ -154,6 +153,7 @@ export class Oracle {
       if (value.args.length === 0) return void (this.#hasUnknownUser = true)
       if (!op || !this.#maySee(page, op))
         return world.fail(page, `reports ${op?.name} to another user`, value.error.message)
+      this.#checkRejected(page, value)
       if (value.error.code === 'ROOM_DELETED') op.rejectedBy = page
       return this.#reported(op, value.error)
     }

@@ -23,6 +23,7 @@ export class Tab {
   rejected = []
   /** The events and warnings that the script has not expected yet. */
   #said = []
+  #settledWith = new WeakSet()
   #nodes = []
   #listeners = []
   #timers = new Set()
@@ -102,10 +103,12 @@ export class Tab {
     node.on('error', ({ code, message }) => {
       if (!OUTAGES.includes(code)) this.#said.push(`error ${code}: ${message}`)
     })
-    node.on('refused', ({ name, args, version, error }) =>
-      this.#said.push(`refused ${name}(${args}) v${version} ${error.code} ${error.applied}`),
-    )
-    node.on('rejected', ({ args }) => this.rejected.push(args[0]))
+    node.on('rejected', ({ name, args, version, error }) => {
+      this.rejected.push(args[0])
+      const line = `refused ${name}(${args}) v${version} ${error.code} ${error.applied}`
+      // After the promise's handlers: `outcomes` has the rejections that a promise reports.
+      queueMicrotask(() => this.#settledWith.has(error) || this.#said.push(line))
+    })
     this.#nodes.push(node)
     return node
   }
@@ -121,7 +124,10 @@ export class Tab {
     this.page.enter(() =>
       this.node.perform(method, this.global.Array.of(word), options).then(
         () => (this.outcomes[word] = 'saved'),
-        ({ code }) => (this.outcomes[word] = code),
+        (error) => {
+          this.outcomes[word] = error.code
+          this.#settledWith.add(error)
+        },
       ),
     )
   }

@@ -52,7 +52,7 @@ export const open = (name) => {
     },
     reduce,
   })
-  node.on('refused', ({ error, args }) => record(error, args.at(-1)))
+  node.on('rejected', ({ error, args }) => record(error, args.at(-1)))
   node.on('error', (error) => record(error))
   node.on('divergence', ({ message }) => record({ code: 'DIVERGED', message }))
   node.on('outdated', () => (app.isOutdated = true))

@@ -53,7 +53,6 @@ export const EVENTS = /** @type {const} */ ([
   'provisional',
   'pending',
   'rejected',
-  'refused',
 ])
 
 export class Context {
@@ -142,6 +141,8 @@ export class Context {
    * @type {Map<string, number>}
    */
   rejections = new Map()
+  /** A background node has emitted `rejected` for each pending perform, and is closing. */
+  hasHandedBack = false
   /**
    * While set, `judge` records a method's state and result here.
    * @type {{ read(): unknown, before?: unknown, action?: string } | undefined}
@@ -171,6 +172,8 @@ export class Context {
   onAdmission = new Set()
   /** @type {Set<(action: any) => void>} */
   onStoredAction = new Set()
+  /** @type {Set<(refusal: import('./events.js').Refusal) => void>} */
+  onStoredRejection = new Set()
   /** The relay lets this node judge, and copies the room for it. Older relays do not say. */
   mayJudge = false
   /** @type {Replays | undefined} */ replays

@@ -37,13 +37,13 @@ export const notifySubscribers = (context) => {
 }
 
 /**
- * Emits `rejected`, unless an equal error has just occurred, or the perform is stored and will be
- * sent.
+ * Emits `rejected` for a perform whose promise has rejected, unless an equal error has just
+ * occurred, the perform is stored and will be sent, or it has been handed back already.
  * @type {(context: Context, refusal: Refusal) => void}
  */
 export const emitRejected = (context, refusal) => {
   const { rejections, tickets } = context
-  if (tickets.stored.has(refusal.error)) return
+  if (tickets.stored.has(refusal.error) || context.hasHandedBack) return
   const now = Date.now()
   for (const [message, time] of rejections) if (now - time > SAME_CAUSE) rejections.delete(message)
   const isNew = !rejections.has(refusal.error.message)
@@ -51,14 +51,19 @@ export const emitRejected = (context, refusal) => {
   if (isNew) emit(context, 'rejected', refusal)
 }
 
-/** @type {(context: Context, refusal: Refusal) => void} */
-export const emitRefused = (context, refusal) => {
-  withApplied(refusal.error)
-  emitRejected(context, refusal)
-  if (context.listeners.refused.size > 0) emit(context, 'refused', refusal)
-  else if (context.listeners.rejected.size === 0)
+/**
+ * Emits `rejected` for a perform that an earlier page has stored. It has no promise, so the event
+ * is the only place where the app gets its arguments back, and none is skipped.
+ * @type {(context: Context, refusal: Refusal) => void}
+ */
+export const emitStoredRejection = (context, refusal) => {
+  const { name, args, error } = refusal
+  withApplied(error)
+  emit(context, 'rejected', refusal)
+  for (const listener of [...context.onStoredRejection]) call(listener, refusal)
+  if (context.listeners.rejected.size + context.onStoredRejection.size === 0)
     console.warn(
-      `conflux: a perform that an earlier page saved was refused: ${refusal.name}(${JSON.stringify(refusal.args)}): ${refusal.error.message}`,
+      `conflux: a perform that an earlier page saved was refused: ${name}(${JSON.stringify(args)}): ${error.message}`,
     )
 }
 

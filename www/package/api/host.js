@@ -1,6 +1,6 @@
 // What the package's extensions may use of a node, besides its public API. Files, history, stores
 // and the other bindings get it from `hostOf`, and never see the node's `Context`.
-import { emit, emitPending, emitRefused } from './events.js'
+import { emit, emitPending, emitStoredRejection } from './events.js'
 import { readSaved } from './saved.js'
 
 /** @import { Channel } from '../common/channel.js' */
@@ -153,6 +153,15 @@ export class NodeHost {
     this.#context.onStoredAction.add(listener)
   }
 
+  /**
+   * Calls the listener when such a perform is rejected. Returns a function that removes it.
+   * @param {(refusal: Refusal) => void} listener
+   */
+  onStoredRejection(listener) {
+    const listeners = this.#context.onStoredRejection.add(listener)
+    return () => void listeners.delete(listener)
+  }
+
   /** The reducer's own state, where `getState()` would make a frozen copy. */
   committed() {
     return this.#context.core.state()
@@ -239,8 +248,8 @@ export class JournalHost extends NodeHost {
     this.channel = /** @type {Pick<Channel, 'connected' | 'changeSecret'>} */ (context.channel)
     /** @type {() => Core} */
     this.core = () => context.core
-    /** @type {(refusal: Refusal) => void} Emits `refused`. */
-    this.refuse = (refusal) => emitRefused(context, refusal)
+    /** @type {(refusal: Refusal) => void} Reports the rejection of a stored perform. */
+    this.refuse = (refusal) => emitStoredRejection(context, refusal)
     /** @type {(action: unknown) => void} Reports the action of a stored perform. */
     this.accept = (action) => context.onStoredAction.forEach((listener) => listener(action))
     /** The name of the room's cached copy, if the node has one. */

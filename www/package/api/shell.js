@@ -134,19 +134,16 @@ class Conflux {
   }
 
   /**
-   * @overload
+   * @param {never[]} args
    * @returns {Promise<void>}
    */
-  /**
-   * @overload
-   * @param {Callback} callback
-   * @returns {void}
-   */
-  /** @param {Callback} [callback] */
-  read(callback) {
+  read(...args) {
+    // A caller that waits for a callback would wait for ever.
+    if (typeof args[0] === 'function')
+      throw invalidArgument('read() takes no callback: use `await node.read()`')
     // The core first: if a full stack makes it throw, no promise is left to reject unhandled.
     this.#context.core.read(this.#context.tickets.next)
-    return this.#context.tickets.add(callback)[1]
+    return /** @type {Promise<void>} */ (this.#context.tickets.add()[1])
   }
 
   async settled() {

@@ -1,5 +1,5 @@
 // Nodes that the app has left and that finish their pending performs in the background.
-import { contextOf } from './host-of.js'
+import { contextOf, hostOf } from './host-of.js'
 
 /** @import { PlainOptions } from './options.js' */
 /** @import { AnyNode, Context } from '../api/context.js' */
@@ -141,7 +141,7 @@ export const resume = (node) => [...jobs()].some((job) => job.node === node && j
  * Reopens the room of a closed node, and sends its stored performs whenever a connection succeeds.
  * @param {Context} context
  */
-const resend = ({ node, options, journals, listeners, reopen }) => {
+const resend = ({ node, options, journals, listeners, onStoredRejection, reopen }) => {
   const end = () => {
     clearTimeout(timer)
     removeEventListener('online', start)
@@ -155,7 +155,7 @@ const resend = ({ node, options, journals, listeners, reopen }) => {
     // The outage is nothing new to the app.
     next.on('error', () => {})
     for (const { callback } of listeners.rejected) next.on('rejected', callback)
-    for (const { callback } of listeners.refused) next.on('refused', callback)
+    for (const listener of onStoredRejection) hostOf(next)?.onStoredRejection(listener)
     finish(next, next.settled(), Infinity)
     for (const job of jobs()) job.isResend ||= job.node === next
   }

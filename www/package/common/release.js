@@ -1,6 +1,6 @@
 // Moves a node to the background when its component or document is gone, and reports what it cannot
 // finish there.
-import { call, fail, withApplied } from './errors.js'
+import { fail, withApplied } from './errors.js'
 import { finish, jobs } from './finishing.js'
 import { contextOf } from './host-of.js'
 
@@ -12,11 +12,12 @@ import { contextOf } from './host-of.js'
 export const MAX_TIMEOUT = 2 ** 31 - 1
 
 /**
- * Emits `refused` for each pending perform that is not in storage. `rejected` follows when the node
- * closes.
+ * Emits `rejected` for each pending perform that is not in storage.
  * @param {Context} context
  */
-const reportPending = ({ options, tickets, listeners }) => {
+const reportPending = (context) => {
+  const { options, tickets, listeners, host } = context
+  context.hasHandedBack = true
   for (const { name, args } of [...tickets.performs.values()].filter(({ isStored }) => !isStored)) {
     const error = withApplied(
       fail(
@@ -24,10 +25,8 @@ const reportPending = ({ options, tickets, listeners }) => {
         `\`${name}\` was still pending when its background node closed, and may be lost`,
       ),
     )
-    if (listeners.refused.size + listeners.rejected.size === 0)
-      console.warn(`conflux: ${error.message}`, args)
-    for (const { callback } of [...listeners.refused])
-      call(callback, { name, args, version: options.version ?? 1, error })
+    if (listeners.rejected.size === 0) console.warn(`conflux: ${error.message}`, args)
+    host.emitRejected({ name, args, version: options.version ?? 1, error })
   }
 }
 

@@ -655,7 +655,7 @@ export interface Broadcast<Value = any> {
   readonly profile?: Profile
 }
 
-/** The payload of a `rejected` or `refused` event: a rejected or dropped perform. */
+/** The payload of a `rejected` event: a rejected or dropped perform. */
 export interface Refusal {
   /** The method. */
   name: string
@@ -807,11 +807,6 @@ export interface Node<State, M extends Methods = Methods> extends Sealer {
    */
   read(): Promise<void>
   /**
-   * The same with a callback, which is called exactly once.
-   * @deprecated Use the promise: `await node.read()`.
-   */
-  read(callback: (error: ConfluxError | null) => void): void
-  /**
    * Resolves when this node first catches up with the cluster or room. Until then, `getState()`
    * returns the initial state or a room's cached copy. It needs a connection, so use
    * `status().hasState` for a loading screen. That is `true` after `ready`, unless a new room has no
@@ -907,17 +902,12 @@ export interface Node<State, M extends Methods = Methods> extends Sealer {
   /** Calls `callback` with `status().pending` whenever it changes, also after a rejection. */
   on(event: 'pending', callback: (count: number) => void): () => void
   /**
-   * Calls `callback` once per cause of rejected performs, including those of earlier pages: an
-   * error is skipped if one with the same message occurred in the last three seconds. With a
-   * listener, a promise from `perform` needs no `catch`.
+   * Calls `callback` when a perform is rejected. With a listener, a promise from `perform` needs no
+   * `catch`. An error is skipped if one with the same message occurred in the last three seconds.
+   * Performs that an earlier page has stored, or that a background node gives up, are never
+   * skipped, so that you get the arguments of each. Without a listener, those are logged.
    */
   on(event: 'rejected', callback: (rejection: Refusal) => void): () => void
-  /**
-   * Calls `callback` when a stored perform from an earlier page is rejected or dropped. Without a
-   * listener, the rejection is logged to the console.
-   * @deprecated Use the `rejected` event, which reports these and all other rejections.
-   */
-  on(event: 'refused', callback: (refusal: Refusal) => void): () => void
   /**
    * Opens a new connection to the relay without waiting for the backoff, and calls `channel.token`
    * first. Call it after a login, or from a "Retry" button. Pending performs are kept. Attempts are

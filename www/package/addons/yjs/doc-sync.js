@@ -90,7 +90,9 @@ export class DocSync {
         'provisional',
         withoutCopy(() => this.isLoading && queueMicrotask(() => this.#preview())),
       ),
-      node.on('refused', ({ name, error }) => name === method && this.#handleLoss(error)),
+      hostOf(node)?.onStoredRejection(({ name, error }) => {
+        if (name === method) this.#handleLoss(/** @type {Error & { code: string }} */ (error))
+      }),
     ]
     if (doc.store.clients.size === 0) return
     this.#initialized = Promise.resolve()
@@ -307,7 +309,7 @@ export class DocSync {
   async close() {
     this.#isClosed = true
     this.#loading = {}
-    for (const stop of this.#stops.splice(0)) stop()
+    for (const stop of this.#stops.splice(0)) stop?.()
     this.#writer.stop()
     if (this.error) this.#writer.cancelFailed()
     if (!this.#hold) return

@@ -36,6 +36,9 @@ const hostFor = (document) => {
       return hostOf(nodeOf(document))?.ending ?? {}
     },
     catchUp: () => untilCurrent(document, (node) => hostOf(node)?.catchUp()),
+    /** @param {(refusal: unknown) => void} listener */
+    onStoredRejection: (listener) =>
+      followNode(document, (node) => hostOf(node)?.onStoredRejection(listener)),
   }
 }
 

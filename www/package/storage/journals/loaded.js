@@ -72,7 +72,7 @@ export class LoadedJournal {
   }
 
   /**
-   * The promise of a stored perform is gone, so a rejection becomes a `refused` event.
+   * The promise of a stored perform is gone, so a rejection becomes a `rejected` event.
    * @param {Omit<Call, 'secret' | 'seq'>} call
    * @param {{ state(): State, onSettled(isInterrupted: boolean): void }} holder
    */

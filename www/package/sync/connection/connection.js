@@ -224,10 +224,10 @@ export class Connection {
     hostOf(node)?.onStoredAction((action) => {
       if (action?.type === CHANGE) this.#paths.committedStored(action)
     })
-    node.on('refused', ({ name, args, error }) => {
+    hostOf(node)?.onStoredRejection(({ name, args, error }) => {
       const isMethod = this.model.root && name !== 'dispatch'
       // The arguments are withheld if they may belong to another user.
-      const [action = { type: name }] = args
+      const [action = { type: name }] = /** @type {any[]} */ (args)
       this.#reject(isMethod ? { method: name, args } : decodeAction(action), error)
     })
     this.#session = { node, undo: history, scheduler, options, logouts: jobs().logouts }
