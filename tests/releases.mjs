@@ -19,10 +19,3 @@ export const release = (name) => {
     relay: path.join(folder, 'conflux-relay'),
   }
 }
-
-/**
- * The releases that must work beside the current build. The same list is in xtask/src/releases.rs.
- */
-export const RELEASES = ['1d45822', '65ffa68', 'd5a1734', '4dcc88e', '802b3c9', '430e2c1'].map(
-  release,
-)

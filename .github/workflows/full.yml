@@ -18,7 +18,6 @@ jobs:
         stage:
           - optimized
           - previous-release
-          - older-releases
           - bundlers
           - site
           - operators
@@ -36,7 +35,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # Earlier releases are built from the history.
+          # The previous release is built from the history.
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
@@ -47,7 +46,7 @@ jobs:
         with:
           key: ${{ matrix.stage }}
       # After rust-cache, so that this is saved before that one cleans the target folder.
-      - if: contains(matrix.stage, 'release')
+      - if: matrix.stage == 'previous-release'
         uses: actions/cache@v4
         with:
           path: target/releases

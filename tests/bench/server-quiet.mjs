@@ -14,14 +14,10 @@ const CYCLE = 7
 /** By then a server has saved its rooms, and has left the empty ones. */
 const untilIdle = () => sleep(12_000)
 
-/** The documents of 802b3c9 have no methods. */
-const buildsFor = (app) =>
-  BUILDS.filter(({ name }) => app !== 'methods' || !name.endsWith('802b3c9'))
-
 const subjectsFor = (storage) => [
   { name: PEER },
   ...Object.entries(APPS).flatMap(([app, label]) =>
-    buildsFor(app).map((build) => ({ ...build, app, storage, name: `${build.name}, ${label}` })),
+    BUILDS.map((build) => ({ ...build, app, storage, name: `${build.name}, ${label}` })),
   ),
 ]
 

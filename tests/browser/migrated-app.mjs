@@ -46,7 +46,7 @@ const PAGE = `<!doctype html><script type="module">
   }
 </script>`
 
-export const setUp = async (t, browser, startServer = appServer) => {
+export const setUp = async (t, browser) => {
   /** A test can set `respond` to answer the request for the code that converts unsent edits. */
   const converter = {}
   const routes = { '/': PAGE, '/sharedmigration.js': (response) => converter.respond?.(response) }
@@ -54,7 +54,7 @@ export const setUp = async (t, browser, startServer = appServer) => {
   let server, rules
   const deploy = async (version, changes, port = 0) => {
     rules = { ...appOf(version), ...changes }
-    server = await startServer(t, {
+    server = await appServer(t, {
       methods: undefined,
       reduce: undefined,
       shared: rules,

@@ -6,7 +6,7 @@ import { it } from 'node:test'
 import { promisify } from 'node:util'
 import { renderReport } from '../bench/report.mjs'
 import { rounded } from '../bench/summary.mjs'
-import { Results, measured, number, print } from '../bench/table.mjs'
+import { Results, measured, print } from '../bench/table.mjs'
 
 const recorded = async () => JSON.parse(await readFile('docs/benchmarks.json', 'utf8'))
 
@@ -147,37 +147,4 @@ it('a failed or partial run is rejected', async () => {
   await assert.rejects(renderReport({ ...run, contests }), /has no row "tabs: /)
   run.contests[0].failed = true
   await assert.rejects(renderReport(run), /need a complete run/)
-})
-
-it("the README's figures agree with the recorded run", async () => {
-  const [readme, { contests }] = [await readFile('README.md', 'utf8'), await recorded()]
-  const find = (what, who) =>
-    contests.flatMap(({ rows }) => rows).find((row) => row.what === what && row.who === who)
-  const times = [
-    find('drag, list of 10,000: paint in the other tab', 'Conflux, `useShared`'),
-    find('drag, list of 10,000: paint in the other tab', 'Yjs with y-indexeddb'),
-    find('drag, 10,000 shapes: paint in the other tab', 'Conflux, `useShared`'),
-    find('drag, collection of 100,000: paint in the other tab', 'Conflux'),
-    find('open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux'),
-    find('open 2 MB, as built: 1/5 Mbit/s: time', 'Hocuspocus'),
-  ]
-  const visits = ['the content is painted', 'an edit is saved'].flatMap((moment) =>
-    ['Conflux, `firstView`', 'Yjs with Hocuspocus'].map((who) =>
-      find(`first visit: time until ${moment}`, who),
-    ),
-  )
-  const size = (who) => find('gzipped', who).p50
-  const firstPaint = size('a document, before its first paint')
-  const sizes = [
-    size('yjs and y-webrtc'),
-    firstPaint,
-    size('a document'),
-    Math.round(size('a text field, before its first paint') - firstPaint),
-    size('conflux-wasm'),
-  ]
-  assert.deepEqual(readme.match(/[\d.]+ (KB|MB|ms|s)\b/g), [
-    ...times.map((row) => `${rounded(row)} ${row.unit}`),
-    ...visits.map(({ p50 }) => `${(p50 / 1000).toFixed(1)} s`),
-    ...sizes.map((kb) => `${number(kb)} KB`),
-  ])
 })

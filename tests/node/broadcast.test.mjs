@@ -4,9 +4,8 @@ import { it } from 'node:test'
 import WebSocket from 'ws'
 import { limitedLink } from '../network.mjs'
 import { eventually, numbers } from '../relay/support.mjs'
-import { RELEASES } from '../releases.mjs'
 import { closeAll, cluster, imported as conflux, methods, reduce } from './support.mjs'
-import { binaryWithTokens, relayWithTokens, sign } from './tokens.mjs'
+import { relayWithTokens, sign } from './tokens.mjs'
 
 const url = await relayWithTokens()
 
@@ -24,10 +23,10 @@ const hears = (node, count) =>
     () => String(valuesOf(node)),
   )
 
-const guest = (t, claims, { create = conflux, address = url } = {}) => {
+const guest = (t, claims, { address = url } = {}) => {
   const token = sign({ room: t.name, ...claims })
   const channel = { name: 'websocket', url: address, room: t.name, token, WebSocket }
-  const node = create({ channel, methods, reduce })
+  const node = conflux({ channel, methods, reduce })
   t.after(() => node.close())
   return node
 }
@@ -113,27 +112,3 @@ it('is limited in size and rate, and is not sent later', async (t) => {
   await sender.close()
   assert.equal(sender.broadcast('closed'), false)
 })
-
-for (const { name, skip, conflux: create, relay } of RELEASES)
-  it(`pages of ${name} ignore it, and its relay passes it on`, { skip }, async (t) => {
-    const address = await binaryWithTokens(relay)
-    const channel = { name: 'broadcast', channel: t.name }
-    const member = (make, id) => make({ id, clusterSize: 3, channel, methods, reduce })
-    const members = [member(conflux, 'a'), member(conflux, 'b'), member(create, 'c')]
-    t.after(() => closeAll(members))
-    const guests = [conflux, conflux, create].map((create) =>
-      guest(t, { role: 'judge' }, { create, address }),
-    )
-    for (const [sender, receiver, old] of [members, guests]) {
-      const seen = []
-      for (const event of ['error', 'presence']) old.on(event, (it) => seen.push(it))
-      await Promise.all([sender.ready, listening(receiver).ready, old.ready])
-      for (const value of numbers(1, 20)) sender.broadcast(value)
-      await sender.perform('append', ['after'])
-      await Promise.all([hears(receiver, 20), old.read()])
-      assert.deepEqual(
-        [valuesOf(receiver), seen, old.status().counters.badFrames],
-        [numbers(1, 20), [], 0],
-      )
-    }
-  })

@@ -5,10 +5,9 @@ import os from 'node:os'
 import path from 'node:path'
 import { after, describe, it } from 'node:test'
 import WebSocket from 'ws'
-import { RELEASES, release } from '../releases.mjs'
 import {
   closeAll,
-  imported as current,
+  imported as conflux,
   leaderOf,
   methods,
   reduce,
@@ -42,7 +41,7 @@ class Site {
     return path.join(root, this.#name, id)
   }
 
-  start(id, options = {}, conflux = current) {
+  start(id, options = {}) {
     const storage = { name: 'file', path: this.folder(id) }
     const node = conflux({
       id,
@@ -63,15 +62,15 @@ class Site {
   }
 
   /** Starts these nodes and waits until they are ready. */
-  async startAll(ids, options, conflux) {
-    const nodes = ids.map((id) => this.start(id, options, conflux))
+  async startAll(ids, options) {
+    const nodes = ids.map((id) => this.start(id, options))
     await Promise.all(nodes.map((node) => node.ready))
     return nodes
   }
 
   /** Starts the blue cluster, whose state is `['old']`. */
-  async blue(options, conflux) {
-    const nodes = await this.startAll(BLUE, options, conflux)
+  async blue(options) {
+    const nodes = await this.startAll(BLUE, options)
     await nodes[0].perform('append', ['old'])
     await states(nodes)
     return nodes
@@ -312,96 +311,31 @@ describe('a folder that is restored from an old copy', { timeout: 120_000 }, () 
   })
 })
 
-for (const { name, skip, conflux: released } of RELEASES)
-  describe(`members of ${name}`, { timeout: 120_000, skip }, () => {
-    for (const order of [
-      [0, 1, 2],
-      [2, 1, 0],
-    ]) {
-      it(`are replaced one by one, in the order ${order}`, async (test) => {
-        const site = new Site(test)
-        const blue = await site.blue({}, released)
-        const green = []
-        for (const nth of order) {
-          await blue[nth].close()
-          const [node] = await site.startAll([GREEN[nth]])
-          await until([node], () => voters(node).includes(GREEN[nth]), 'its vote')
-          await node.perform('append', [nth])
-          green.push(node)
-        }
-        await assertTakenOver(green, ['old', ...order])
-        assert.deepEqual(site.errors, [])
-      })
-    }
-
-    it('are upgraded and downgraded in their folders', async (test) => {
-      const site = new Site(test)
-      const nodes = await site.blue({}, released)
-      for (const conflux of [current, released]) {
-        for (const [nth, id] of BLUE.entries()) {
-          await nodes[nth].close()
-          nodes[nth] = site.start(id, {}, conflux)
-          await nodes[nth].perform('append', [nth])
-        }
-      }
-      assert.deepEqual((await states(nodes))[0], ['old', 0, 1, 2, 0, 1, 2])
-      assert.deepEqual(site.errors, [])
-    })
-
-    it('repair a current node whose state differs, although a chunk is lost', async (test) => {
-      const site = new Site(test)
-      const odd = (state, action) => reduce(state, action === 'even' ? null : action)
-      const [old] = BLUE.slice(0, 2).map((id) => site.start(id, {}, released))
-      // It must not lead, or its state would be the right one.
-      const electionTimeout = { min: 5_000, max: 5_000 }
-      const node = site.start('blue3', { reduce: odd, electionTimeout })
-      for (const letter of 'abcd') await node.perform('append', [letter.repeat(200_000)])
-      const size = ['1d45822', '65ffa68', 'd5a1734'].includes(name) ? 256 << 10 : 64 << 10
-      let chunks = 0
-      site.loses = (to, frame) => to === 'blue3' && frame.length > size / 2 && ++chunks === 2
-      const diverged = new Promise((resolve) => node.on('divergence', resolve))
-      await old.perform('append', ['even'])
-      await diverged
-      await node.read()
-      assert.equal(node.getState().at(-1), 'even')
-      // One is sent twice, and no other. The state is larger if it still holds the last outcome.
-      const expected = [800_000, 1_000_000].map((bytes) => Math.round(bytes / size) + 1)
-      assert.ok(expected.includes(chunks), `${chunks} chunks`)
-    })
-
-    it('found a cluster with current nodes, and follow one as a learner', async (test) => {
-      const site = new Site(test)
-      const blue = BLUE.map((id, nth) => site.start(id, {}, nth === 2 ? released : current))
-      await blue[2].perform('append', ['old'])
-      assert.deepEqual(await states([site.start('green1', {}, released)]), [['old']])
-      assert.deepEqual(site.errors, [])
-    })
-  })
-
-const { skip, conflux: released } = release('1d45822')
-describe('members of 1d45822, which admits no learners', { timeout: 120_000, skip }, () => {
-  it('make a newcomer report CLUSTER_FULL and wait for a seat', async (test) => {
-    const site = new Site(test)
-    const blue = await site.blue({}, released)
-    const next = site.start('green1')
-    await site.reports(next, 'CLUSTER_FULL')
-    await blue[2].close()
-    assert.deepEqual(await states([next]), [['old']])
-  })
-
-  it('make three newcomers report that they have founded another cluster', async (test) => {
-    const site = new Site(test)
-    await site.blue({}, released)
-    const green = await site.startAll(GREEN)
-    await Promise.all(green.map((node) => site.reports(node, 'OTHER_CLUSTER')))
-    assert.ok(!site.errors.includes('BAD_FRAME'))
-  })
+it('members repair a node whose state differs, although a chunk is lost', async (test) => {
+  const site = new Site(test)
+  const odd = (state, action) => reduce(state, action === 'even' ? null : action)
+  const [first] = BLUE.slice(0, 2).map((id) => site.start(id))
+  // It must not lead, or its state would be the right one.
+  const electionTimeout = { min: 5_000, max: 5_000 }
+  const node = site.start('blue3', { reduce: odd, electionTimeout })
+  for (const letter of 'abcd') await node.perform('append', [letter.repeat(200_000)])
+  const size = 64 << 10
+  let chunks = 0
+  site.loses = (to, frame) => to === 'blue3' && frame.length > size / 2 && ++chunks === 2
+  const diverged = new Promise((resolve) => node.on('divergence', resolve))
+  await first.perform('append', ['even'])
+  await diverged
+  await node.read()
+  assert.equal(node.getState().at(-1), 'even')
+  // One is sent twice, and no other. The state is larger if it still holds the last outcome.
+  const expected = [800_000, 1_000_000].map((bytes) => Math.round(bytes / size) + 1)
+  assert.ok(expected.includes(chunks), `${chunks} chunks`)
 })
 
 describe('with `learners: false`', { timeout: 120_000 }, () => {
   const options = { learners: false }
 
-  it('a node beyond the size stops with CLUSTER_FULL, as in 1d45822', async (test) => {
+  it('a node beyond the size stops with CLUSTER_FULL', async (test) => {
     const site = new Site(test)
     const blue = await site.blue(options)
     const fourth = site.start('green1', options)

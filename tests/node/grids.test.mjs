@@ -1,15 +1,10 @@
 // Users fill different cells of positional lists at once.
 import assert from 'node:assert/strict'
-import path from 'node:path'
 import { describe, it } from 'node:test'
-import { pathToFileURL } from 'node:url'
-import WebSocket from 'ws'
 import { createStore } from 'zustand/vanilla'
-import { release } from '../releases.mjs'
-import { concurrently, createShared, entry, openDocuments, pausesOf } from './documents.mjs'
+import { concurrently, entry, openDocuments, pausesOf } from './documents.mjs'
 import { generator } from './random-edits.mjs'
 import { edit, inDevelopment, openRoom, race, settle, warnings } from './stores.mjs'
-import { imported as conflux, startRelay } from './support.mjs'
 import { fieldAt } from './text-field.mjs'
 
 const POSITIONAL = { kind: 'positional' }
@@ -362,35 +357,5 @@ for (let seed = FIRST; seed < FIRST + Number(process.env.CONFLUX_SEEDS ?? 12); s
     for (let i = 0; i < 20; i++) await ann.undo().catch(() => {})
     for (const [key, value] of Object.entries(expected))
       if (authors[key] !== ann) assert.deepEqual(cellsOf(ann)[key], value)
-  })
-}
-
-const old = release('430e2c1')
-for (const oldRole of ['judge', 'users']) {
-  it(`both cells survive with the ${oldRole} of 430e2c1`, { skip: old.skip }, async (t) => {
-    const relay = await startRelay({ args: ['--memory'] })
-    t.after(() => relay.stop())
-    const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, WebSocket }
-    const earlier = await import(pathToFileURL(path.join(old.packageDir, 'sharednode.js')).href)
-    let [count, conflicts] = [0, 0]
-    for (const [name, first, second, both] of eachOrder()) {
-      const common = { room: `r${count}`, channel, initial: { rows: [['top']] }, merge: GRID }
-      const pages = []
-      for (const role of ['judge', 'users', 'users']) {
-        const options = { ...common, name: `${count++}`, onRejected: () => conflicts++ }
-        const page =
-          role === oldRole
-            ? earlier.createShared({ ...options, conflux: old.conflux })
-            : createShared({ ...options, conflux })
-        t.after(page.close)
-        await page.ready()
-        pages.push(page)
-      }
-      const [, ann, bob] = pages
-      await concurrently(ann, bob, () => [ann.set('rows', first), bob.set('rows', second)])
-      assert.deepEqual([ann.get().rows, bob.get().rows], [both, both], name)
-    }
-    // The earlier judge reports guarded padding that meets a value.
-    assert.equal(conflicts > 0, oldRole === 'judge')
   })
 }

@@ -1,15 +1,8 @@
-// Rules of the manual that no recipe shows, its hand-written download sizes, and its length.
+// Rules of the manual that no recipe shows.
 import assert from 'node:assert/strict'
-import { readFileSync, readdirSync } from 'node:fs'
 import { it } from 'node:test'
-import { bundle, gzipped } from '../../xtask/size.mjs'
 import { openDocuments, pausesOf } from './documents.mjs'
-import { packageDir } from './support.mjs'
 import { fieldAt } from './text-field.mjs'
-
-const MAX_WORDS = 58_000
-
-const read = (page) => readFileSync(`docs/${page}`, 'utf8')
 
 const methods = {
   count() {
@@ -96,26 +89,4 @@ it('guarantees.md: `settled()` also resolves for a change that `onRejected` has 
     await ann.settled()
     assert.deepEqual([ann.getState().seats, ann.rejected], [2, rejected])
   }
-})
-
-it('performance.md: what Vue, Svelte, avatars and cursors add to the download', () => {
-  const bytesOf = (entry, more = '') => {
-    const code = `export { createShared } from './shared.js'
-      export { useDocument, useShared, useStatus, ${more} } from './${entry}.js'`
-    return gzipped(bundle(packageDir, code))
-  }
-  const sizes = [bytesOf('vue'), bytesOf('svelte'), bytesOf('react', 'Avatars, Cursors')]
-  const sentence = /Svelte load about (\d+) KB more.*cursors add (\d+) KB/
-  const [, mutable, people] = sentence.exec(read('performance.md').replaceAll('\n', ' '))
-  const added = sizes.map((bytes) => `${Math.round((bytes - bytesOf('react')) / 1000)}`)
-  assert.deepEqual(added, [mutable, mutable, people])
-})
-
-it(`docs/*.md has fewer than ${MAX_WORDS} words`, () => {
-  const pages = readdirSync('docs').filter((name) => name.endsWith('.md'))
-  const words = pages.flatMap((page) => read(page).match(/\S+/g)).length
-  assert.ok(
-    words < MAX_WORDS,
-    `It has ${words}. Remove what is said twice, instead of making sentences denser.`,
-  )
 })

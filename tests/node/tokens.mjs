@@ -21,14 +21,10 @@ export const sign = (claims, seconds = 600) =>
   signWith(key, { exp: Date.now() / 1000 + seconds, sub: 'user', ...claims })
 
 /** Starts a relay until the end of the file. Only the `judge` role judges. Returns its URL. */
-export const relayWithTokens = (...args) => binaryWithTokens(undefined, ...args)
-
-/** The same with another relay program. */
-export const binaryWithTokens = async (binary, ...args) => {
+export const relayWithTokens = async (...args) => {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-key-'))
   await writeFile(path.join(folder, 'key'), key)
   const relay = await startRelay({
-    binary,
     args: ['--memory', '--auth-key', path.join(folder, 'key'), '--judges', 'role', ...args],
   })
   after(async () => {

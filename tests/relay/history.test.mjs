@@ -10,7 +10,6 @@ import { needs } from '../needs.mjs'
 import { imported as conflux, packageDir, snippets } from '../node/support.mjs'
 import { Random } from '../package-sim/random.mjs'
 import { redux } from '../node/stores.mjs'
-import { release } from '../releases.mjs'
 import { call, judgeToken, secured, sign } from './backend.mjs'
 import { postgres, redis } from './servers.mjs'
 import { serve } from './service.mjs'
@@ -392,36 +391,28 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
     assert.deepEqual([node.getState().items, store.node.getState().list], [['a'], ['a']])
   })
 
-  const old = release('65ffa68')
-  it(
-    `starts at the upgrade, and has a gap where a relay of ${old.name} has kept the room`,
-    { skip: old.skip },
-    async (t) => {
-      const [room, cwd] = [world(t), folderWith()]
-      let history
-      for (const isOld of [true, false, true, false]) {
-        const server = await relay(t, isOld ? [] : HISTORY, {
-          cwd,
-          ...(isOld && { binary: old.relay }),
-        })
-        const node = room.enter(server)
-        await room.add(node, isOld ? 1200 : 100)
-        if (!isOld) history = await openHistory(node)
-        await node.close()
-        if (room.id < 2600) await server.stop('SIGTERM')
-      }
-      const [{ gaps }, entries] = [await history.range(), await all(history)]
-      assert.equal(gaps.length, 1)
-      assert.ok(entries[0].action.id > 1 && entries.length < 2600 - entries[0].action.id)
-      await room.check(
-        history,
-        entries.filter((_, i) => i % 20 === 0),
-      )
-      await history.goTo(gaps[0].before - 1)
-      assert.deepEqual(
-        [history.moment.index, history.getState()],
-        [gaps[0].after, room.truth.get(1300)],
-      )
-    },
-  )
+  it('starts when it is turned on, and has a gap where the relay has run without it', async (t) => {
+    const [room, cwd] = [world(t), folderWith()]
+    let history
+    for (const isOff of [true, false, true, false]) {
+      const server = await relay(t, isOff ? [] : HISTORY, { cwd })
+      const node = room.enter(server)
+      await room.add(node, isOff ? 1200 : 100)
+      if (!isOff) history = await openHistory(node)
+      await node.close()
+      if (room.id < 2600) await server.stop('SIGTERM')
+    }
+    const [{ gaps }, entries] = [await history.range(), await all(history)]
+    assert.equal(gaps.length, 1)
+    assert.ok(entries[0].action.id > 1 && entries.length < 2600 - entries[0].action.id)
+    await room.check(
+      history,
+      entries.filter((_, i) => i % 20 === 0),
+    )
+    await history.goTo(gaps[0].before - 1)
+    assert.deepEqual(
+      [history.moment.index, history.getState()],
+      [gaps[0].after, room.truth.get(1300)],
+    )
+  })
 })

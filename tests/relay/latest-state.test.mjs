@@ -1,21 +1,16 @@
 // `GET /api/rooms/NAME?latest=true`: a judge that is present saves the room on request.
 import assert from 'node:assert/strict'
-import path from 'node:path'
 import { describe, it } from 'node:test'
-import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
 import { needs } from '../needs.mjs'
 import { createShared } from '../node/documents.mjs'
 import { imported as conflux } from '../node/support.mjs'
-import { release } from '../releases.mjs'
 import { commitsIn } from './app-server.mjs'
 import { call, judgeToken, secured, sign } from './backend.mjs'
 import { deploy, ignoreSlowCode, openPage } from './builds.mjs'
 import { postgres, redis } from './servers.mjs'
-import { eventually, folderWith, numbers, secret as key } from './support.mjs'
+import { eventually, folderWith, numbers } from './support.mjs'
 
-/** The last release whose judges and relays know no request to save. */
-const OLD = release('430e2c1')
 /** How long the relay waits for a judge to save, in ms. */
 const SAVE_TIMEOUT = 3_000
 
@@ -58,7 +53,7 @@ const editAndCrash = async (t, relay) => {
 const startCluster = async (t) => {
   const [database, bus] = await Promise.all([postgres(t).then((it) => it.database()), redis(t)])
   const args = ['--database', database.url, '--bus', bus.url]
-  return { database, start: (binary) => secured(t, args, { binary }) }
+  return { database, start: () => secured(t, args) }
 }
 const needsCluster = needs('postgres', 'openssl', 'redis')
 
@@ -136,21 +131,15 @@ describe('the latest state', { timeout: 120_000 }, () => {
     })
   })
 
-  for (const { name, skip, relay: binary } of [{ name: 'this build' }, OLD]) {
-    it(
-      `is saved if another relay, of ${name}, has the room`,
-      { skip: skip || needsCluster },
-      async (t) => {
-        const { start } = await startCluster(t)
-        const owner = await start(binary)
-        await deploy(t, owner, {}, ofDocument)
-        const edit = await openEditor(t, owner)
-        const other = await start()
-        await edit('Lunch')
-        assert.deepEqual(await readLatest(other), ['Lunch', 0])
-      },
-    )
-  }
+  it('is saved if another relay has the room', { skip: needsCluster }, async (t) => {
+    const { start } = await startCluster(t)
+    const owner = await start()
+    await deploy(t, owner, {}, ofDocument)
+    const edit = await openEditor(t, owner)
+    const other = await start()
+    await edit('Lunch')
+    assert.deepEqual(await readLatest(other), ['Lunch', 0])
+  })
 
   it('takes no lease on a room that no relay has', { skip: needsCluster }, async (t) => {
     const { database, start } = await startCluster(t)
@@ -162,19 +151,5 @@ describe('the latest state', { timeout: 120_000 }, () => {
     const before = await leases()
     assert.deepEqual(await readLatest(relay), [undefined, 1])
     assert.deepEqual([await leases(), await relay.metric('rooms')], [before, 0])
-  })
-
-  it(`is the stored one beside a judge of ${OLD.name}`, { skip: OLD.skip }, async (t) => {
-    const relay = await secured(t)
-    const { serveRooms } = await import(pathToFileURL(path.join(OLD.packageDir, 'server.js')).href)
-    const errors = []
-    const onError = (error) => errors.push(error)
-    const service = serveRooms({ shared, url: relay.url, key, rooms: 'doc-*', WebSocket, onError })
-    t.after(() => service.close())
-    const edit = await openEditor(t, relay)
-    await edit('Lunch')
-    assert.deepEqual(await readLatest(relay), [undefined, 1])
-    await edit('Dinner')
-    assert.deepEqual([await service.saveRooms(), errors], [{ saved: ['doc-1'], skipped: [] }, []])
   })
 })

@@ -1,15 +1,12 @@
 // Deleting, replacing and waking rooms, with real relays and `serveRooms`.
 import assert from 'node:assert/strict'
-import path from 'node:path'
 import { describe, it } from 'node:test'
-import { pathToFileURL } from 'node:url'
 import { needs } from '../needs.mjs'
 import { until } from '../node/support.mjs'
-import { release } from '../releases.mjs'
 import { call, judgeToken, secured } from './backend.mjs'
 import { postgres, redis } from './servers.mjs'
-import { app, idle, serve, serveInChild, serveRooms, timers, user } from './service.mjs'
-import { eventually, join, relay, secret, visit } from './support.mjs'
+import { idle, serve, serveInChild, timers, user } from './service.mjs'
+import { eventually, join, relay, visit } from './support.mjs'
 
 const change = (server, method, room = 'doc-1') =>
   call(server, `${method} /api/rooms/{room}`, { room, token: judgeToken() })
@@ -302,92 +299,5 @@ describe('a sleeping room', { concurrency: 3, timeout: 180_000 }, () => {
     await leave(t, server, 'append', [{ id: 'mail' }])
     await eventually(() => rooms.length > 1)
     await eventually(async () => (await state(server)).length === 0)
-  })
-})
-
-const old = release('65ffa68')
-describe(`beside ${old.name}`, { skip: old.skip, concurrency: 3, timeout: 180_000 }, () => {
-  const mirrors = async (t, server, serveRooms) => {
-    const rows = []
-    const service = serveRooms({
-      ...app,
-      url: server.url,
-      key: secret,
-      idleTimeout: 0,
-      debounce: 0,
-      mirror: ({ state }) => rows.push(String(state)),
-    })
-    t.after(() => service.close())
-    for (const n of [1, 2]) {
-      await leave(t, server, 'append', [n])
-      await idle(service)
-    }
-    await eventually(() => rows.at(-1) === '1,2')
-  }
-
-  it('its service works with this relay', async (t) =>
-    mirrors(
-      t,
-      await secured(t),
-      (await import(pathToFileURL(path.join(old.packageDir, 'server.js')))).serveRooms,
-    ))
-  it('this service works with its relay', async (t) =>
-    mirrors(t, await secured(t, [], { binary: old.relay }), serveRooms))
-
-  it('its page ignores the names in presence', async (t) => {
-    const [server, errors] = [await secured(t), []]
-    const ann = join(t, server, { room: 'doc-1', token: judgeToken({ name: 'Ann' }) })
-    ann.presence.set('here')
-    await ann.perform('append', [1])
-    const page = old.conflux({
-      channel: {
-        name: 'websocket',
-        url: server.url,
-        room: 'doc-1',
-        token: judgeToken(),
-        WebSocket: app.WebSocket,
-      },
-      methods: app.methods,
-      reduce: app.reduce,
-    })
-    t.after(() => page.close())
-    page.on('error', ({ code }) => errors.push(code))
-    await eventually(() => page.presence.all().length === 1)
-    await page.perform('append', [2])
-    assert.deepEqual([page.getState(), errors], [[1, 2], []])
-  })
-
-  it('its page stops when its room is deleted, and its relay does not serve that room', async (t) => {
-    const server = await secured(t)
-    const page = old.conflux({
-      channel: {
-        name: 'websocket',
-        url: server.url,
-        room: 'doc-1',
-        token: judgeToken(),
-        WebSocket: app.WebSocket,
-      },
-      methods: app.methods,
-      reduce: app.reduce,
-    })
-    t.after(() => page.close())
-    await page.perform('append', [1])
-    const stopped = failure(page)
-    await change(server, 'DELETE')
-    assert.equal(await stopped, 'FORBIDDEN')
-    await server.stop()
-    const node = join(t, await secured(t, [], { binary: old.relay, cwd: server.cwd }), {
-      room: 'doc-1',
-      token: judgeToken(),
-    })
-    node.perform('append', [2]).catch(() => {})
-    assert.match(
-      (
-        await new Promise((resolve) =>
-          node.on('error', (error) => error.code === 'RELAY' && resolve(error)),
-        )
-      ).message,
-      /damaged/,
-    )
   })
 })

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { needs } from '../needs.mjs'
-import { RELEASES } from '../releases.mjs'
 import { testFileRoutes } from './files-api.mjs'
 import { testInventory } from './files-inventory.mjs'
 import { pgDump, postgres, psql } from './servers.mjs'
@@ -184,8 +183,8 @@ it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) =>
     }
   })
 
-  /** The relay `binary` writes the rooms, and keeps running during the repair. */
-  const migrates = (binary) => async (t, db) => {
+  /** One relay writes the rooms, and keeps running during the repair. */
+  const migrates = async (t, db) => {
     const large = (count) => numbers(1, count).map((number) => String(number).repeat(150_000))
     // Each room's histories, in the order in which they were written. The large ones have
     // snapshots.
@@ -198,7 +197,7 @@ it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) =>
       F: [[3]],
     }
     const write = async ({ url }, which) => {
-      const old = await on(t, url, [], { binary })
+      const old = await on(t, url)
       for (const [room, { [which]: history }] of Object.entries(rooms)) {
         // Each visit starts an epoch, at the same index in both histories.
         if (history)
@@ -209,7 +208,7 @@ it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) =>
     }
     const other = await server.database()
     await Promise.all([write(db, 0), write(other, 1)])
-    const second = await on(t, db.url, [], { binary })
+    const second = await on(t, db.url)
     // What a new C library does: the indexes have another order than their collation, and miss
     // duplicates.
     const english = "(SELECT oid FROM pg_collation WHERE collname = 'en-x-icu')"
@@ -248,8 +247,8 @@ it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) =>
       assert.deepEqual(await visit(t, repaired, [], `${room}2`), shorter, room)
     }
   }
-  for (const { name, skip, relay } of [{ name: 'this build' }, ...RELEASES]) {
-    const title = `migrates the text keys of ${name}, and separates the histories that a changed collation has caused`
-    await (skip ? t.test(title, { skip }) : test(title, migrates(relay)))
-  }
+  await test(
+    'migrates text keys, and separates the histories that a changed collation has caused',
+    migrates,
+  )
 })

@@ -3,8 +3,6 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import WebSocket from 'ws'
 import { startConnection } from '../browser/connection.mjs'
-import { reduce } from '../node/support.mjs'
-import { release } from '../releases.mjs'
 import { block, entry, listening, requestToken, visitor } from './app-server.mjs'
 import { secured } from './backend.mjs'
 import { eventually, join, secret as key } from './support.mjs'
@@ -146,47 +144,4 @@ it('a user learns the profile of one who arrives while it is still entering', as
   for (const send of held) send()
   await eventually(() => seenBy(bob, 'ann'))
   assert.deepEqual(seenBy(bob, 'ann').profile, { id: '1' })
-})
-
-const old = release('4dcc88e')
-it(`a page and a relay of ${old.name} read a log with profiles`, { skip: old.skip }, async (t) => {
-  const token = tokenWith({ profile: { id: 7 } })
-  const server = await secured(t, ['--history', '1'])
-  const page = join(t, server, { token })
-  page.presence.set('new')
-  await page.perform('append', ['one'])
-  const channel = { name: 'websocket', url: server.url, room: 'r', WebSocket, token }
-  const [oldPage, errors] = [old.conflux({ channel, methods: { append: (it) => it }, reduce }), []]
-  t.after(() => oldPage.close())
-  oldPage.on('error', (error) => errors.push(error))
-  await oldPage.perform('append', ['two'])
-  await eventually(() => seenBy(oldPage, 'new')?.name === 'Alex')
-  assert.deepEqual([oldPage.getState(), errors], [['one', 'two'], []])
-
-  // Reading the history makes this relay store its rows.
-  await authorsIn(page)
-  await server.stop('SIGTERM')
-  const oldRelay = await secured(t, ['--history', '1'], { cwd: server.cwd, binary: old.relay })
-  const later = join(t, oldRelay, { token })
-  await later.perform('append', ['three'])
-  assert.deepEqual(later.getState(), ['one', 'two', 'three'])
-  const names = (await authorsIn(later)).map(([name]) => name)
-  assert.deepEqual(names, ['Alex\ufffd"7"', 'Alex\ufffd"7"', 'Alex'])
-})
-
-it(`a judge of ${old.name} still gets the claims`, { skip: old.skip }, async (t) => {
-  const [{ url }, token] = [await secured(t), tokenWith({ profile: { id: 7 } })]
-  const methods = {
-    whoami() {
-      return this.performer
-    },
-  }
-  const judge = old.conflux({
-    channel: { name: 'websocket', url, room: 'r', WebSocket, token },
-    methods,
-    reduce,
-  })
-  t.after(() => judge.close())
-  const { name, claims } = await judge.perform('whoami')
-  assert.deepEqual([name, claims.sub, claims.name], ['Alex', 'a', ['7', { id: '7' }]])
 })

@@ -5,8 +5,7 @@ import http from 'node:http'
 import { createRequire } from 'node:module'
 import { it } from 'node:test'
 import { needs } from '../needs.mjs'
-import { packageDir, snippets, until } from '../node/support.mjs'
-import { RELEASES } from '../releases.mjs'
+import { packageDir, snippets } from '../node/support.mjs'
 import { call, enter, judge, judgeToken, revoke, secured, sign } from './backend.mjs'
 import { pgDump, postgres, redis } from './servers.mjs'
 import { eventually, join, numbers, run, secret } from './support.mjs'
@@ -248,7 +247,7 @@ it('a revocation in SQLite survives a crash, a backup and the deletion of its ro
 
 it('a revocation in PostgreSQL', { skip: needs('postgres', 'openssl', 'redis') }, async (t) => {
   const [db, bus] = await Promise.all([postgres(t).then((server) => server.database()), redis(t)])
-  const start = (t, binary) => secured(t, ['--database', db.url, '--bus', bus.url], { binary })
+  const start = (t) => secured(t, ['--database', db.url, '--bus', bus.url])
   await judge(t, await start(t), 'doc-1')
   const [one, two] = await Promise.all([start(t), start(t)])
   const refuses = (server, token) => eventually(async () => (await read(server, token)) === 401)
@@ -295,24 +294,3 @@ it('a revocation in PostgreSQL', { skip: needs('postgres', 'openssl', 'redis') }
     assert.deepEqual([socket.outcome, await socket.closed], ['open', 4401])
   })
 })
-
-for (const { name, skip, relay } of RELEASES) {
-  it(
-    `a revocation does not disturb a relay of ${name} that has created the tables and owns the room`,
-    { skip: skip || needs('postgres', 'openssl', 'redis') },
-    async (t) => {
-      const [db, bus] = await Promise.all([
-        postgres(t).then((server) => server.database()),
-        redis(t),
-      ])
-      const start = (binary) => secured(t, ['--database', db.url, '--bus', bus.url], { binary })
-      const trusted = await judge(t, await start(relay), 'doc-1')
-      await removes(t, await Promise.all([start(), start()]), 'ann')
-      await join(t, await start(relay), { room: 'doc-1', token: sign({ room: 'doc-1' }) }).perform(
-        'append',
-        [1],
-      )
-      await until([trusted], () => trusted.getState().length === 1)
-    },
-  )
-}

@@ -4,7 +4,6 @@ import { existsSync, linkSync, readdirSync, rmSync, statSync, symlinkSync } from
 import path from 'node:path'
 import { it } from 'node:test'
 import { needs, needsUnix } from '../needs.mjs'
-import { RELEASES } from '../releases.mjs'
 import { join, numbers, relay, run, start, visit } from './support.mjs'
 
 const file = 'conflux-data/rooms.sqlite'
@@ -12,8 +11,8 @@ const sql = ({ cwd }, statement) =>
   run('sqlite3', ['-cmd', '.timeout 10000', file, statement], { cwd })
 
 /** Lets `disturb` run between two writes, kills the relay, and expects both writes. */
-const survives = async (t, disturb, options) => {
-  const first = await relay(t, ['--static-dir', '.'], options)
+const survives = async (t, disturb) => {
+  const first = await relay(t, ['--static-dir', '.'])
   await visit(t, first, [1])
   await disturb(first)
   await visit(t, first, numbers(2, 20))
@@ -45,18 +44,11 @@ const commands = [
   'room delete other',
 ]
 
-for (const { name, skip, relay: binary } of [{ name: 'this build' }, ...RELEASES]) {
-  it(`loses nothing when the commands run beside a relay of ${name}`, { skip }, (t) =>
-    survives(
-      t,
-      async (server) => {
-        for (const command of commands) await server.command(...command.split(' '))
-        assert.deepEqual(readdirSync(path.join(server.cwd, 'copy')), ['rooms.sqlite'])
-      },
-      { binary },
-    ),
-  )
-}
+it('loses nothing when the commands run beside a relay', (t) =>
+  survives(t, async (server) => {
+    for (const command of commands) await server.command(...command.split(' '))
+    assert.deepEqual(readdirSync(path.join(server.cwd, 'copy')), ['rooms.sqlite'])
+  }))
 
 it('has no command that removes the WAL of a relay without locks', async (t) => {
   const server = await relay(t)

@@ -4,7 +4,6 @@ import { createSecretKey } from 'node:crypto'
 import { it } from 'node:test'
 import { SignJWT, decodeJwt, jwtVerify } from 'jose'
 import { until } from '../node/support.mjs'
-import { RELEASES } from '../releases.mjs'
 import {
   claims,
   jwk,
@@ -18,7 +17,7 @@ import {
   signToken,
   token,
 } from './signing.mjs'
-import { join, program, relay, secret } from './support.mjs'
+import { join, relay, secret } from './support.mjs'
 
 const HS256 = { alg: 'HS256' }
 const methods = {
@@ -224,55 +223,45 @@ it('an integer sub is the same user as its digits', async (t) => {
     assert.equal(await server.statusOf(rawToken(secret, HS256, { sub })), 401)
 })
 
-for (const { name, skip, relay: binary } of [{ name: 'this build', relay: program }, ...RELEASES]) {
-  it(
-    `a relay of ${name} accepts every kind of token that was ever accepted`,
-    { skip },
-    async (t) => {
-      const { publicKey, privateKey } = pairs.EdDSA
-      const now = Date.now() / 1000
-      for (const [file, key, alg] of [
-        [secret, secret, 'HS256'],
-        [JSON.stringify(jwk(publicKey, { kid: 'mine' })), privateKey, 'Ed25519'],
-      ]) {
-        const server = await relayWithKeys(t, { key: file }, [], { binary })
-        for (const header of [
-          { kid: 'unknown' },
-          { kid: 1 },
-          { kid: '\ud83d' },
-          { typ: 'at+jwt', jwk: 1, crit: null },
-        ]) {
-          assert.equal(
-            await server.statusOf(rawToken(key, { alg, ...header })),
-            200,
-            JSON.stringify(header),
-          )
-        }
-        for (const more of [
-          { name: 'a\ud83d', sub: '\ude00' },
-          { exp: now * 1000 + 600_000 },
-          { aud: 'other', iss: 1, iat: 'today', name: 1 },
-          { iat: now + 9999 },
-        ]) {
-          assert.equal(
-            await server.statusOf(rawToken(key, { alg }, more)),
-            200,
-            JSON.stringify(more),
-          )
-        }
-        const node = join(
-          t,
-          server,
-          { token: rawToken(key, { alg }, { roomPrefix: 'own', aud: 'app' }) },
-          { methods },
-        )
-        const { roomPrefix, aud } = await node.perform('who')
-        assert.deepEqual([roomPrefix, aud], ['own', 'app'])
-        await node.close()
-      }
-    },
-  )
-}
+it('accepts the unusual tokens that real providers sign', async (t) => {
+  const { publicKey, privateKey } = pairs.EdDSA
+  const now = Date.now() / 1000
+  for (const [file, key, alg] of [
+    [secret, secret, 'HS256'],
+    [JSON.stringify(jwk(publicKey, { kid: 'mine' })), privateKey, 'Ed25519'],
+  ]) {
+    const server = await relayWithKeys(t, { key: file })
+    for (const header of [
+      { kid: 'unknown' },
+      { kid: 1 },
+      { kid: '\ud83d' },
+      { typ: 'at+jwt', jwk: 1, crit: null },
+    ]) {
+      assert.equal(
+        await server.statusOf(rawToken(key, { alg, ...header })),
+        200,
+        JSON.stringify(header),
+      )
+    }
+    for (const more of [
+      { name: 'a\ud83d', sub: '\ude00' },
+      { exp: now * 1000 + 600_000 },
+      { aud: 'other', iss: 1, iat: 'today', name: 1 },
+      { iat: now + 9999 },
+    ]) {
+      assert.equal(await server.statusOf(rawToken(key, { alg }, more)), 200, JSON.stringify(more))
+    }
+    const node = join(
+      t,
+      server,
+      { token: rawToken(key, { alg }, { roomPrefix: 'own', aud: 'app' }) },
+      { methods },
+    )
+    const { roomPrefix, aud } = await node.perform('who')
+    assert.deepEqual([roomPrefix, aud], ['own', 'app'])
+    await node.close()
+  }
+})
 
 it('the leeway applies to exp and nbf', async (t) => {
   for (const [args, seconds, status] of [

@@ -56,13 +56,6 @@ props satisfies FirstView<number>
 // @ts-expect-error: it is not `any`.
 props satisfies FirstView<string>
 
-// A program for 4dcc88e, whose servers all had one type.
-const authorize = () => false as const
-const other = { methods: { say: (text: string) => ({ text }) }, reduce: (text = '') => text }
-let current = await createServer({ methods, reduce, authorize })
-current = await createServer({ ...other, authorize })
-;[current].push(await createServer({ shared: { initial: { title: '' } }, authorize }))
-
 const first = await remote.read('r')
 const node = useNode(() => conflux({ channel: { room: 'r' }, methods, reduce }))
 useConflux(withFirstView(node, first)) satisfies number

@@ -13,7 +13,6 @@ import {
 
 declare const board: Shared<{ title: string }>
 
-// What programs of 430e2c1 do.
 export const Board = forwardRef((_props, forwarded) => (
   <Cursors of={board} ref={forwarded} data-id="board">
     <Avatars of={board} ref={useRef<HTMLDivElement>(null)} />

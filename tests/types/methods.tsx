@@ -83,13 +83,6 @@ board.getState().votes satisfies Vote[]
 ;(await board.load({ title: '' })) satisfies boolean
 board.status().access satisfies 'read' | 'write' | 'denied' | null
 
-// A test of 802b3c9 that calls its own `validate`.
-const rules = {
-  initial,
-  validate: (_change, _state, { id }) => id !== '',
-} satisfies DocumentRules<State>
-rules.validate({ paths: [] }, initial, { id: 'node' })
-
 const wrapped = {
   initial,
   methods: {
@@ -173,13 +166,6 @@ const options = {
   onOpen: ({ document }) => document.perform('drop', [document.getState().title]),
 } satisfies SharedServerOptions<State, typeof methods>
 createServer(options)
-// A test of 802b3c9 that calls its own `onOpen`.
-const hooks = {
-  shared: board,
-  authorize,
-  onOpen: ({ room }) => room,
-} satisfies SharedServerOptions<State>
-hooks.onOpen({ room: 'a', node: await board.loaded(), signal: AbortSignal.abort() })
 createServer({ shared: board, methods, authorize } satisfies ServerConfig<State, typeof methods>)
 createServer({
   authorize,

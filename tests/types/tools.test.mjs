@@ -10,10 +10,7 @@ for (const version of ['typescript-5.0', 'typescript', 'typescript-6', 'typescri
     compile(version, 'tsconfig.versions.json'))
 }
 
-it('the programs of earlier releases compile with TypeScript 5', () => {
-  compile('typescript', 'tsconfig.released.json')
-  compile('typescript', 'tsconfig.node.json')
-})
+it("a server's types compile with TypeScript 5", () => compile('typescript', 'tsconfig.node.json'))
 
 it('docs/api is what `cargo xtask reference` writes', () => {
   const written = path.join(root, 'reference')

@@ -2,7 +2,7 @@
 import { it } from 'node:test'
 import { compile } from './project.mjs'
 
-it('the type tests, the programs and mocks of releases, and the examples in the docs compile', () => {
+it('the type tests and the examples in the docs compile', () => {
   compile('typescript-7', 'tsconfig.json')
   compile('typescript-7', 'tsconfig.stores.json')
 })

@@ -45,17 +45,14 @@ pub(crate) struct Bench {
 pub(crate) struct Test {
     pub(crate) full: bool,
     pub(crate) strict: bool,
-    /// The earlier release whose own tests run instead of this checkout's.
-    pub(crate) of: Option<String>,
     /// Parts of the paths of test files, or with `full` the names of stages.
     pub(crate) names: Vec<String>,
 }
 
 /// The stages of the full tests.
-pub(crate) const STAGES: [&str; 10] = [
+pub(crate) const STAGES: [&str; 9] = [
     "optimized",
     "previous-release",
-    "older-releases",
     "bundlers",
     "site",
     "operators",
@@ -95,8 +92,6 @@ fn parser() -> OptionParser<Command> {
         construct!(Command::Example { name })
     });
     let test = command("test", "Run the tests: native, Node.js, and real tabs", test());
-    let compat = stage_alias("compat", &["previous-release", "older-releases"]);
-    let packaging = stage_alias("packaging", &["bundlers"]);
     let format = command("format", "Run rustfmt and Prettier", pure(()).map(|()| Command::Format));
     let lint = "Check the formatting, and run Clippy, ESLint and tsc";
     let lint = command("lint", lint, pure(()).map(|()| Command::Lint));
@@ -140,8 +135,8 @@ fn parser() -> OptionParser<Command> {
     let ci = "Run the linters and the tests: what must pass before a change lands";
     let ci = command("ci", ci, pure(()).map(|()| Command::Ci));
     construct!([
-        demo, build, test, compat, format, lint, ci, example, lab, site, packaging, release,
-        reference, notices, sim, model, mutants, coverage, bench
+        demo, build, test, format, lint, ci, example, lab, site, release, reference, notices, sim,
+        model, mutants, coverage, bench
     ])
     .to_options()
     .descr("Builds, tests, measures and serves Conflux")
@@ -150,26 +145,10 @@ fn parser() -> OptionParser<Command> {
 fn test() -> impl Parser<Command> {
     let stages = format!("The full run, or its stages by NAME: {}", STAGES.join(", "));
     let full = long("full").help(stages.as_str()).switch();
-    // `--engines all` is an older spelling of `--full`.
-    let engines = long("engines").argument::<String>("NAME");
-    let engines =
-        engines.guard(|it| it == "all" || it == "chromium", "there are `chromium` and `all`");
-    let all_engines = engines.map(|name| name == "all").fallback(false).hide();
-    let full = construct!(full, all_engines).map(|(full, all_engines)| full || all_engines);
     let strict = long("strict").help("Fail if a program is missing, instead of skipping its tests");
     let strict = strict.switch();
     let names = positional("NAME").help("Only the test files with this in their path").many();
-    let of = long("of").help("Run an earlier release's own tests against this build");
-    let of = of.argument("COMMIT").optional();
-    construct!(Test { full, strict, of, names }).map(Command::Test)
-}
-
-/// An older spelling of `test --full STAGE`.
-fn stage_alias(name: &'static str, stages: &'static [&str]) -> impl Parser<Command> {
-    let names = pure(stages.iter().map(ToString::to_string).collect());
-    let test =
-        names.map(|names| Command::Test(Test { full: true, strict: false, of: None, names }));
-    command(name, "Run stages of the full tests", test).hide()
+    construct!(Test { full, strict, names }).map(Command::Test)
 }
 
 fn command(
@@ -199,18 +178,6 @@ mod tests {
     }
 
     #[test]
-    fn older_spellings_select_the_full_run() {
-        for (line, stages) in
-            [("test --engines=all", ""), ("packaging", "bundlers"), ("test --full site", "site")]
-        {
-            let Ok(Command::Test(Test { full: true, names, .. })) = read(line) else {
-                panic!("{line}")
-            };
-            assert_eq!(names.join(" "), stages);
-        }
-    }
-
-    #[test]
     fn the_simulator_gets_all_its_options_as_they_are() {
         let line = "--tabs --seed 7 --trace --help -x";
         let Ok(Command::Sim { options }) = read(&format!("sim {line}")) else { panic!() };
@@ -219,7 +186,7 @@ mod tests {
 
     #[test]
     fn what_does_not_exist_is_refused_and_named() {
-        for (line, named) in [("demos", "demos"), ("test --engines lynx", "`chromium` and `all`")] {
+        for (line, named) in [("demos", "demos"), ("test --engines all", "--engines")] {
             let Err(error) = read(line) else { panic!("{line}") };
             assert!(error.contains(named), "{error}");
         }

@@ -1,7 +1,7 @@
-//! Builds earlier commits from the git history, for compatibility tests and benchmarks.
+//! Builds earlier commits from the git history, for the upgrade tests and benchmarks.
 //!
 //! Each is cached in `target/releases/COMMIT`: `conflux-wasm` is its package, `conflux-relay` its
-//! relay, and `source` its files, including its own tests.
+//! relay, and `source` its files.
 
 use std::env::consts::EXE_SUFFIX;
 use std::fs;
@@ -13,19 +13,8 @@ use anyhow::{Context as _, Result};
 use crate::files;
 use crate::tools::{self, cargo, command, output, run, step};
 
-/// The releases that tests need (`tests/releases.mjs`), oldest first.
-pub(crate) const ALL: &[&str] = &["1d45822", "65ffa68", "d5a1734", "4dcc88e", "802b3c9", "430e2c1"];
-
-/// The previous release, which a whole benchmark run compares with.
-pub(crate) const LAST: &str = ALL[ALL.len() - 1];
-
-/// The releases before it.
-pub(crate) const OLDER: &[&str] = ALL.split_at(ALL.len() - 1).0;
-
-/// The files of a release that has been built.
-pub(crate) fn checkout(commit: &str) -> PathBuf {
-    tools::target().join("releases").join(commit).join("source")
-}
+/// The previous release. `tests/upgrade` runs it, and a whole benchmark run compares with it.
+pub(crate) const LAST: &str = "c293a28";
 
 /// Cargo's target folder for all releases, which have most of their dependencies in common.
 fn shared_target() -> PathBuf {
@@ -33,7 +22,7 @@ fn shared_target() -> PathBuf {
 }
 
 /// Makes a command run in a release's checkout.
-pub(crate) fn inside(checkout: &Path, mut command: Command) -> Command {
+fn inside(checkout: &Path, mut command: Command) -> Command {
     command.current_dir(checkout).env("CARGO_TARGET_DIR", shared_target());
     command.env("CARGO_PROFILE_DEV_DEBUG", "0").env("CARGO_INCREMENTAL", "0");
     command.env_remove("RUSTC_WORKSPACE_WRAPPER");

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
 
-use crate::releases;
+use super::stages::UPGRADE;
 use crate::tools::{self, cargo, output};
 
 /// The folders in which every test opens a browser.
@@ -17,8 +17,6 @@ const IN_BROWSER: [&str; 5] =
 pub(super) struct Test {
     /// Relative to the repository, with forward slashes.
     pub(super) path: String,
-    /// The earlier release whose file this is.
-    pub(super) release: Option<&'static str>,
     source: String,
     /// The browser engine, if the test runs on a virtual display instead of in headless Chromium.
     pub(super) engine: Option<&'static str>,
@@ -27,15 +25,9 @@ pub(super) struct Test {
 }
 
 impl Test {
-    pub(super) fn read(path: &str, release: Option<&'static str>) -> Result<Self> {
-        let mut test = Self { path: path.into(), release, ..Self::default() };
-        test.source = fs::read_to_string(test.root().join(path))?;
-        Ok(test)
-    }
-
-    /// The checkout that has this file.
-    pub(super) fn root(&self) -> PathBuf {
-        self.release.map_or_else(tools::root, releases::checkout)
+    fn read(path: String) -> Result<Self> {
+        let source = fs::read_to_string(tools::root().join(&path))?;
+        Ok(Self { path, source, ..Self::default() })
     }
 
     pub(super) fn is_native(&self) -> bool {
@@ -55,6 +47,7 @@ impl Test {
             ("tests/engines/chromium.test.mjs", _) => vec!["chromium", "xvfb-run"],
             (_, Some(engine)) => vec![engine, "xvfb-run"],
             _ if self.matches(&IN_BROWSER) => vec!["chromium"],
+            _ if self.source.contains("'../browser/") && self.matches(UPGRADE) => vec!["chromium"],
             _ => Vec::new(),
         }
     }
@@ -69,11 +62,6 @@ impl Test {
         self.requires().contains(&program)
             || calls.any(|arguments| arguments.contains(&format!("'{program}'")))
             || self.source.contains(&format!("mod {program};"))
-    }
-
-    /// Whether some test in this file runs an earlier release.
-    pub(super) fn uses_releases(&self) -> bool {
-        self.source.contains("/releases.mjs'")
     }
 
     /// Whether it opens the demo or the lab.
@@ -94,7 +82,7 @@ pub(super) fn all() -> Result<Vec<Test>> {
     files.sort();
     let read = |file: &PathBuf| {
         let path = file.strip_prefix(tools::root())?.to_string_lossy().replace('\\', "/");
-        Test::read(&path, None)
+        Test::read(path)
     };
     files.iter().map(read).collect()
 }

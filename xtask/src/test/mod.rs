@@ -3,7 +3,6 @@
 //! - `catalog`: all test files, and what each one needs
 //! - `gate`: those that every change must pass
 //! - `stages`: those in each stage of the full run
-//! - `released`: the test files of an earlier release
 //! - `setup`: installs and builds, before any test of a stage starts
 //! - `pool`: runs several files at once
 //! - `report`: counts results and times
@@ -11,19 +10,18 @@
 mod catalog;
 mod gate;
 mod pool;
-mod released;
 mod report;
 mod setup;
 mod stages;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Result, ensure};
 
 use self::report::{Outcome, Report};
 use self::setup::Setup;
 use self::stages::Stage;
 use crate::build::Build;
 use crate::tools::{self, cargo, command, run};
-use crate::{options, programs, releases};
+use crate::{options, programs};
 
 pub(crate) use self::catalog::scripts_in;
 pub(crate) use self::setup::variables;
@@ -57,22 +55,12 @@ pub(crate) fn test(options: &options::Test) -> Result<()> {
 
 fn select(options: &options::Test) -> Result<Vec<Stage>> {
     let names = options.names.as_slice();
-    if let Some(commit) = &options.of {
-        let commit = releases::ALL.iter().find(|it| *it == commit).with_context(|| {
-            format!("`{commit}` is not a release: the previous one is {}", releases::LAST)
-        })?;
-        return Ok(vec![stages::suite(commit, &released::tests(commit)?, names)?]);
-    }
     let all = catalog::all()?;
-    let mut stages = match (options.full, names) {
-        (true, _) => stages::full(&all, names)?,
-        (false, []) => vec![stages::gate(&all)?],
-        (false, _) => vec![stages::matching(&all, names)?],
-    };
-    if stages.iter().any(|stage| stage.name == "previous-release") {
-        stages.push(stages::suite(releases::LAST, &released::tests(releases::LAST)?, &[])?);
+    match (options.full, names) {
+        (true, _) => stages::full(&all, names),
+        (false, []) => Ok(vec![stages::gate(&all)?]),
+        (false, _) => Ok(vec![stages::matching(&all, names)?]),
     }
-    Ok(stages)
 }
 
 fn uses(stages: &[Stage], program: &str) -> bool {

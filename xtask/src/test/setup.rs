@@ -1,7 +1,6 @@
 //! Builds what a stage needs, and makes the command for each of its tests.
 
 use std::collections::BTreeMap;
-use std::env;
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::Command;
@@ -9,8 +8,7 @@ use std::process::Command;
 use anyhow::Result;
 
 use super::catalog::Test;
-use super::released;
-use super::stages::{BUNDLERS, Stage};
+use super::stages::{BUNDLERS, Stage, UPGRADE};
 use crate::build::{self, Build};
 use crate::tools::{self, command, native, native_optimized, output, run, step};
 use crate::{lab, packaging, programs, releases, site, website};
@@ -24,7 +22,6 @@ pub(super) struct Setup {
     executables: BTreeMap<PathBuf, Executable>,
     has_package: bool,
     has_website: bool,
-    releases: OsString,
 }
 
 struct Executable {
@@ -42,7 +39,6 @@ impl Setup {
             executables: BTreeMap::new(),
             has_package: false,
             has_website: false,
-            releases: OsString::new(),
         }
     }
 
@@ -56,13 +52,13 @@ impl Setup {
         let (natives, scripts): (Vec<_>, Vec<_>) = runnable.partition(|test| test.is_native());
         let has = |parts: &[&str]| scripts.iter().any(|test| test.matches(parts));
         if !natives.is_empty() {
-            self.executables = native_tests(compile_command(stage)?)?;
+            self.executables = native_tests(compile_command(stage))?;
         }
         if stage.name == "seeds" {
             // Doctests compile as they run, so they stay out of the pool.
             run(native(&["test", "--quiet", "--doc"]))?;
         }
-        if scripts.is_empty() && stage.suite.is_none() {
+        if scripts.is_empty() {
             return Ok(());
         }
         let package = build::folder();
@@ -71,9 +67,6 @@ impl Setup {
             run(tools::build_program("conflux-relay"))?;
             build::package(self.build)?;
             self.has_package = true;
-        }
-        if let Some(commit) = stage.suite {
-            released::install_package(commit)?;
         }
         if stage.name == "optimized" {
             let mut size = command("node", ["xtask/size.mjs"]);
@@ -96,16 +89,16 @@ impl Setup {
         if has(BUNDLERS) {
             packaging::prepare(&package)?;
         }
-        let releases = stage.releases.iter().map(|commit| releases::build(commit));
-        self.releases = env::join_paths(releases.collect::<Result<Vec<_>>>()?)?;
+        if has(UPGRADE) {
+            self.variables.push(("CONFLUX_PREVIOUS", releases::build(releases::LAST)?.into()));
+        }
         Ok(())
     }
 
     pub(super) fn command(&self, test: &Test) -> Command {
         let mut command = if test.is_native() { self.native(test) } else { script(test) };
         command.envs(test.variables.clone());
-        command.envs(self.variables.clone()).env("CONFLUX_RELEASES", &self.releases);
-        command.envs(test.release.into_iter().flat_map(released::variables));
+        command.envs(self.variables.clone());
         // The report reads the output.
         command.env_remove("FORCE_COLOR");
         if let Some(engine) = test.engine {
@@ -115,7 +108,7 @@ impl Setup {
     }
 
     fn native(&self, test: &Test) -> Command {
-        let Executable { program, folder } = &self.executables[&test.root().join(&test.path)];
+        let Executable { program, folder } = &self.executables[&tools::root().join(&test.path)];
         let mut command = Command::new(program);
         command.current_dir(folder).arg("--quiet");
         if test.uses("postgres") && self.missing.contains(&"postgres") {
@@ -131,17 +124,14 @@ fn script(test: &Test) -> Command {
     } else {
         Command::new("node")
     };
-    node.current_dir(test.root()).args(["--test", "--test-reporter=spec", &test.path]);
+    node.current_dir(tools::root()).args(["--test", "--test-reporter=spec", &test.path]);
     node
 }
 
 /// The `cargo test` that compiles a stage's Rust tests.
-fn compile_command(stage: &Stage) -> Result<Command> {
-    if let Some(commit) = stage.suite {
-        return released::compile(commit);
-    }
+fn compile_command(stage: &Stage) -> Command {
     let simulates = stage.tests.iter().any(|test| test.path.starts_with("sim/"));
-    Ok(if simulates { native_optimized(&["test"]) } else { native(&["test"]) })
+    if simulates { native_optimized(&["test"]) } else { native(&["test"]) }
 }
 
 /// Builds the Rust tests. They run without Cargo, so that nothing compiles beside a browser.

@@ -8,19 +8,9 @@ use anyhow::{Context as _, Result, bail, ensure};
 use super::catalog::Test;
 use super::gate;
 use crate::options::STAGES;
-use crate::releases;
 
 // These have stages of their own.
-const RELEASES: &[&str] = &[
-    "browser/mixed-releases.",
-    "browser/old-pages.",
-    "browser/oracle-releases.",
-    "node/document-releases.",
-    "node/merge-releases.",
-    "node/room-releases.",
-    "node/sync-releases.",
-    "node/yjs-releases.",
-];
+pub(super) const UPGRADE: &[&str] = &["tests/upgrade/"];
 pub(super) const BUNDLERS: &[&str] = &[
     "tests/packaging/",
     "engines/angular.",
@@ -45,7 +35,7 @@ const SEARCHES: &[&str] = &[
     "package-sim/saving.",
 ];
 const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
-const OWN_STAGES: [&[&str]; 6] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
+const OWN_STAGES: [&[&str]; 6] = [UPGRADE, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
 const SEEDS: [(&str, &str); 27] = [
@@ -128,21 +118,16 @@ const LONGEST: &[&str] = &[
 ];
 
 /// Tests that share one set-up.
-#[derive(Default)]
 pub(super) struct Stage {
     pub(super) name: &'static str,
     pub(super) tests: Vec<Test>,
-    /// The earlier releases to build.
-    pub(super) releases: &'static [&'static str],
-    /// The earlier release whose own tests these are.
-    pub(super) suite: Option<&'static str>,
 }
 
 impl Stage {
     fn new(name: &'static str, all: &[Test], includes: impl Fn(&Test) -> bool) -> Self {
         let mut tests: Vec<_> = all.iter().filter(|test| includes(test)).cloned().collect();
         tests.sort_by_key(|test| !test.matches(LONGEST));
-        Self { name, tests, ..Self::default() }
+        Self { name, tests }
     }
 
     /// Sets a variable for the files with this part in their path, unless the user has set it.
@@ -167,7 +152,7 @@ pub(super) fn gate(all: &[Test]) -> Result<Stage> {
         test.cloned().with_context(|| format!("the gate lists {path}, which does not exist"))
     };
     let tests = gate::FILES.iter().map(find).collect::<Result<_>>()?;
-    Ok(Stage { name: "gate", tests, ..Stage::default() }.with("tests/core/", "CONFLUX_SEEDS", "5"))
+    Ok(Stage { name: "gate", tests }.with("tests/core/", "CONFLUX_SEEDS", "5"))
 }
 
 /// The files whose path contains one of these names.
@@ -180,25 +165,12 @@ pub(super) fn matching(all: &[Test], names: &[String]) -> Result<Stage> {
             "no test file has `{name}` in its path: try `node/api`, or `--full STAGE` for a stage"
         );
     }
-    let mut stage = Stage::new("files", all, |test| test.matches(&names));
-    // Building a release takes minutes, which a search for a whole folder should not cause.
-    let names_a_release_test =
-        |name| all.iter().filter(|test| test.matches(&[name])).all(|test| test.matches(RELEASES));
-    if names.into_iter().any(names_a_release_test) {
-        stage.releases = releases::ALL;
-    }
+    let stage = Stage::new("files", all, |test| test.matches(&names));
     Ok(match env::var("CONFLUX_ENGINE").as_deref() {
         Ok("firefox") => stage.in_engine("firefox"),
         Ok("webkit") => stage.in_engine("webkit"),
         _ => stage,
     })
-}
-
-/// An earlier release's own tests: those whose path contains one of these names, or all of them.
-pub(super) fn suite(commit: &'static str, all: &[Test], names: &[String]) -> Result<Stage> {
-    let stage =
-        if names.is_empty() { Stage::new(commit, all, |_| true) } else { matching(all, names)? };
-    Ok(Stage { suite: Some(commit), ..stage })
 }
 
 /// The stages of the full run with these names, or all of them.
@@ -214,7 +186,6 @@ fn named(all: &[Test], name: &str) -> Result<Stage> {
         bail!("there is no stage `{name}`: there are {}", STAGES.join(", "));
     };
     let files = |lists: &[&[&str]]| Stage::new(name, all, |test| test.matches(&lists.concat()));
-    let beside = |releases| Stage { releases, ..Stage::new(name, all, Test::uses_releases) };
     let browser = |repeated: &[&[&str]], once: &[&str]| {
         let mut stage = files(repeated).with("", "CONFLUX_ROUNDS", "20");
         stage.tests.extend(files(&[once]).tests);
@@ -224,8 +195,7 @@ fn named(all: &[Test], name: &str) -> Result<Stage> {
         "optimized" => {
             Stage::new(name, all, |test| !test.is_native() && !test.matches(&OWN_STAGES.concat()))
         }
-        "previous-release" => beside(&[releases::LAST]),
-        "older-releases" => beside(releases::OLDER),
+        "previous-release" => files(&[UPGRADE]),
         "bundlers" => files(&[BUNDLERS]),
         "site" => files(&[SITE]),
         "operators" => files(&[OPERATORS]),
@@ -276,13 +246,6 @@ mod tests {
         for part in [OWN_STAGES.concat(), repeated.concat(), ONCE_IN_ALL_ENGINES.into()].concat() {
             assert!(all.iter().any(|test| test.matches(&[part])), "no file matches {part}");
         }
-    }
-
-    #[test]
-    fn tests_name_the_releases_that_are_built() {
-        let all = releases::ALL.join("', '");
-        let list = include_str!("../../../tests/releases.mjs");
-        assert!(list.contains(&format!("['{all}']")));
     }
 
     #[test]

@@ -1,4 +1,4 @@
-// The merge engine against the last release that visited every item, with the same random edits.
+// A stored edit keeps its result: the previous release and this build get the same random edits.
 // CONFLUX_SEEDS says how many.
 import assert from 'node:assert/strict'
 import { createRequire } from 'node:module'
@@ -6,31 +6,15 @@ import path from 'node:path'
 import { it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
-import { release } from '../releases.mjs'
-import { costlyChanges, openEngine } from './costly-changes.mjs'
-import { RULES, generator, largeDocument, randomUpdate } from './random-edits.mjs'
-import { settle } from './stores.mjs'
-import { imported, packageDir, startRelay } from './support.mjs'
+import { costlyChanges, openEngine } from '../node/costly-changes.mjs'
+import { RULES, generator, largeDocument, randomUpdate } from '../node/random-edits.mjs'
+import { settle } from '../node/stores.mjs'
+import { imported, packageDir, startRelay } from '../node/support.mjs'
+import { previous as old } from './previous.mjs'
 
-const old = release('802b3c9')
-const { skip } = old
 const current = { packageDir, conflux: imported }
 const FIRST = Number(process.env.CONFLUX_SEED ?? 1)
 const seeds = Array.from({ length: Number(process.env.CONFLUX_SEEDS ?? 4) }, (_, i) => FIRST + i)
-
-/** A copy without some properties, at any depth. */
-const without = (value, names) =>
-  JSON.parse(JSON.stringify(value, (name, part) => (names.includes(name) ? undefined : part)))
-
-/**
- * A change without what the current build adds for its judge and its reports, and no reducer reads.
- * That judge may also name other neighbors for an undo, so only the states show that those fit.
- */
-const comparable = (change) =>
-  without(change, [
-    'source',
-    ...(change.label === '@@conflux/undo' ? ['near', 'after', 'before'] : []),
-  ])
 
 /** A judge and two users, each of the given build. */
 const openRoom = async (t, channel, room, builds) => {
@@ -42,7 +26,7 @@ const openRoom = async (t, channel, room, builds) => {
     const options = { conflux, name: `${pages.length}`, room, channel, onRejected }
     const page = createShared({ ...RULES, ...options, initial: largeDocument() })
     await page.ready()
-    page.node.on('commit', ({ action, isOwn }) => isOwn && reports.push(comparable(action)))
+    page.node.on('commit', ({ action, isOwn }) => isOwn && reports.push(action))
     pages.push(Object.assign(page, { reports }))
   }
   const names = new Map()
@@ -95,39 +79,35 @@ const play = async ({ pages: [judge, ...users], toJson }, seed, script) => {
   }))
 }
 
-it(
-  'both builds make the same changes, states and reports, alone and in one room',
-  { skip },
-  async (t) => {
-    const relay = await startRelay({ args: ['--memory'] })
-    t.after(() => relay.stop())
-    const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, WebSocket }
-    const seen = new Set()
-    for (const seed of seeds) {
-      const mixed = seed % 2 ? [old, current, old] : [current, old, current]
-      const rooms = []
-      for (const builds of [[old, old, old], [current, current, current], mixed])
-        rooms.push(await openRoom(t, channel, `room-${seed}-${rooms.length}`, builds))
-      try {
-        for (let step = 0; step < 25; step++) {
-          const [expected, ...others] = await Promise.all(
-            rooms.map((room) => play(room, 7919 * (100 * seed + step), step === 10 && CONFLICT)),
-          )
-          for (const actual of others)
-            for (const field of ['reports', 'stored', 'shown'])
-              for (const [i, page] of actual.entries())
-                assert.deepEqual([seed, step, i, page[field]], [seed, step, i, expected[i][field]])
-          for (const { code, edits = [] } of expected.flatMap(({ reports }) => reports))
-            for (const kind of [code, ...edits.map(({ op }) => op)]) seen.add(kind)
-        }
-      } finally {
-        await Promise.all(rooms.flatMap(({ pages }) => pages).map((page) => page.close()))
+it('both builds make the same changes, states and reports, alone and in one room', async (t) => {
+  const relay = await startRelay({ args: ['--memory'] })
+  t.after(() => relay.stop())
+  const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, WebSocket }
+  const seen = new Set()
+  for (const seed of seeds) {
+    const mixed = seed % 2 ? [old, current, old] : [current, old, current]
+    const rooms = []
+    for (const builds of [[old, old, old], [current, current, current], mixed])
+      rooms.push(await openRoom(t, channel, `room-${seed}-${rooms.length}`, builds))
+    try {
+      for (let step = 0; step < 25; step++) {
+        const [expected, ...others] = await Promise.all(
+          rooms.map((room) => play(room, 7919 * (100 * seed + step), step === 10 && CONFLICT)),
+        )
+        for (const actual of others)
+          for (const field of ['reports', 'stored', 'shown'])
+            for (const [i, page] of actual.entries())
+              assert.deepEqual([seed, step, i, page[field]], [seed, step, i, expected[i][field]])
+        for (const { code, edits = [] } of expected.flatMap(({ reports }) => reports))
+          for (const kind of [code, ...edits.map(({ op }) => op)]) seen.add(kind)
       }
+    } finally {
+      await Promise.all(rooms.flatMap(({ pages }) => pages).map((page) => page.close()))
     }
-    for (const kind of ['set', 'add', 'remove', 'order', 'move', 'SYNC_CONFLICT'])
-      assert.ok(seen.has(kind), kind)
-  },
-)
+  }
+  for (const kind of ['set', 'add', 'remove', 'order', 'move', 'SYNC_CONFLICT'])
+    assert.ok(seen.has(kind), kind)
+})
 
 /** The paths of all lists in a state, and the keys of their items that can be told without hashing. */
 const listsOf = (value, ids, path) => {
@@ -181,7 +161,7 @@ const randomEdit = (random, lists) => {
   ])()
 }
 
-it('both reducers give hand-written edits the same result and the same undo', { skip }, () => {
+it('both reducers give hand-written edits the same result and the same undo', () => {
   const rows = (name, length) =>
     Array.from({ length }, (_, i) => ({ id: name + i, ...(i < 3 && { sub: [{ id: 's' }] }) }))
   const doc = { a: rows('a', 120), b: rows('b', 5), tags: ['x', 'y', 'x'], slots: rows('s', 3) }
@@ -206,8 +186,7 @@ it('both reducers give hand-written edits the same result and the same undo', { 
       const undo = random(4) === 0 && undos[random(undos.length || 1)]
       const json = JSON.stringify(undo || { type, label: 'edit', edits })
       const inverses = [before, now].map(({ invert }, i) => invert(JSON.parse(json), states[i]))
-      assert.deepEqual([seed, step, without(inverses[1], ['near'])], [seed, step, inverses[0]])
-      // A judge of the old build commits `near`, which both reducers must ignore.
+      assert.deepEqual([seed, step, inverses[1]], [seed, step, inverses[0]])
       if (inverses[1]) undos.push(inverses[1][1][0])
       // A node that has loaded the state must get the same result as one that has computed it.
       const loaded = now.reduce(JSON.parse(JSON.stringify(states[1])), JSON.parse(json))
@@ -220,18 +199,15 @@ it('both reducers give hand-written edits the same result and the same undo', { 
   }
 })
 
-/** The last release that cached nothing while it judged a change. */
-const uncached = release('430e2c1')
-
-it('both builds judge and apply the costliest changes alike', { skip: uncached.skip }, () => {
-  const [before, now] = [uncached, current].map(({ packageDir }) => openEngine(packageDir))
+it('both builds judge and apply the costliest changes alike', () => {
+  const [before, now] = [old, current].map(({ packageDir }) => openEngine(packageDir))
   for (const { name, make } of costlyChanges(FIRST, now.state)) {
     const [expected, actual] = [before, now].map(({ run }) => JSON.stringify(run(make(150))))
     assert.ok(actual === expected, name)
   }
 })
 
-it('both judges give hand-written edits the same verdict', { skip: uncached.skip }, () => {
+it('both judges give hand-written edits the same verdict', () => {
   const row = (id) => ({ id, sub: [{ id: 's', sub: ['x', { n: 1 }] }, { sub: [] }] })
   const doc = { a: ['a0', 'a1', 'a2'].map(row), b: [row('b0'), { sub: [] }], tags: ['x', 'y'] }
   // The rule for a list then depends on the id of its item, and on where that item is.
@@ -240,7 +216,7 @@ it('both judges give hand-written edits the same verdict', { skip: uncached.skip
     'doc.a.1.sub': { kind: 'positional' },
     'doc.b.*.sub.*.sub': { kind: 'set' },
   }
-  const builds = [uncached, current].map(({ packageDir }) => {
+  const builds = [old, current].map(({ packageDir }) => {
     const redux = createRequire(path.join(packageDir, 'package.json'))('conflux-wasm/redux')
     return redux.sharedOptions({ sync: ['doc'], merge })
   })
@@ -273,31 +249,3 @@ it('both judges give hand-written edits the same verdict', { skip: uncached.skip
   }
   assert.ok(seen.has('dropped') && seen.has('missed'))
 })
-
-it(
-  'the release without the kind `text` refuses its rule, and a room that has it',
-  { skip },
-  async (t) => {
-    for (const level of ['warn', 'error']) t.mock.method(console, level, () => {})
-    const relay = await startRelay({ args: ['--memory'] })
-    t.after(() => relay.stop())
-    const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, WebSocket }
-    const open = async ({ packageDir, conflux }, options) => {
-      const { createShared } = await import(pathToFileURL(path.join(packageDir, 'sharednode.js')))
-      const page = createShared({ conflux, room: 'text', channel, ...options })
-      t.after(page.close)
-      await page.ready()
-      return page
-    }
-    const withRule = { version: 2, merge: { title: { kind: 'text' } } }
-    const before = await open(old)
-    before.set('title', 'old')
-    await settle(before)
-    await assert.rejects(open(old, { ...withRule, room: 'other' }), /A rule is the name of an id/)
-    const outdated = new Promise((resolve) => before.node.on('outdated', resolve))
-    const page = await open(current, withRule)
-    page.set('title', (title) => `${title}er`)
-    await Promise.all([page.settled(), outdated])
-    assert.deepEqual([before.get().title, page.getState().title], ['old', 'older'])
-  },
-)
