@@ -84,13 +84,8 @@ inline satisfies Entry<typeof inline, typeof inlineTypes>
 files satisfies Entry<typeof files, typeof filesTypes>
 methods satisfies Entry<typeof methods, typeof methodsTypes>
 node satisfies Entry<typeof node, typeof indexTypes>
-/** replicated.js has no types. */
-type Untyped = 'reduxOptions' | 'createStore'
 // Redux's `StoreEnhancer` is too generic. enhancer.js compares its store with `Controls`.
-redux satisfies Entry<
-  typeof redux,
-  Omit<ExceptResults<typeof reduxTypes, 'confluxEnhancer'>, Untyped> & Record<Untyped, Function>
->
+redux satisfies Entry<typeof redux, ExceptResults<typeof reduxTypes, 'confluxEnhancer'>>
 backend satisfies Entry<typeof backend, typeof backendTypes>
 server satisfies Entry<typeof server, typeof serverTypes>
 shared satisfies Entry<typeof shared, typeof sharedTypes>

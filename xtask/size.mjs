@@ -57,11 +57,6 @@ const LIMITS = [
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
   { name: 'redux: the enhancer', limit: 59_500, code: `export { ${ENHANCER} } from './redux.js'` },
-  {
-    name: 'redux: createStore',
-    limit: 10_000,
-    code: "export { createStore, reduxOptions } from './redux.js'",
-  },
   { name: 'zustand', limit: 56_000, code: "export { shared } from './zustand.js'" },
 ]
 

@@ -238,11 +238,3 @@ it(
     assert.equal(await run('app.slowTransition()'), 1)
   }),
 )
-
-it(
-  'a provisional createStore keeps characters in place through react-redux',
-  cell('redux', async () => {
-    await run('app.replicatedField()')
-    await typeInTheMiddle()
-  }),
-)

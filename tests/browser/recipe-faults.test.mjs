@@ -111,18 +111,6 @@ const RECIPES = {
     ...TYPING,
   ],
   'Redux, text field': [ADD_ONS + bound('titleField'), 'store.node', ...TYPING],
-  'Redux, createStore': [
-    `${REDUCER}\nconst notify = () => {}\n${await block('upgrading', "cluster: 'my-app', channel: { name: 'broadcast' } }))")}`,
-    'node',
-    'store.dispatch(cartSlice.actions.added(word))',
-    'store.getState().cart',
-  ],
-  'Redux Toolkit, createStore': [
-    await block('upgrading', "cluster: 'todos'"),
-    'node',
-    'store.dispatch(add(word)).catch(() => {})',
-    'store.getState().map(({ text }) => text)',
-  ],
   'quick start': [
     `import conflux from 'conflux-wasm'\n${await block('quick-start', "cluster: 'seats'")}`,
     'node',

@@ -278,10 +278,15 @@ it('needs a new `version` for other keys, and preserves slices that it does not 
   assert.deepEqual(third.getState(), { cart: [1], notes: ['kept', 'too'], ui: [2] })
 })
 
-it('takes over the data of `reduxOptions` with a new `version`', async (t) => {
+it('takes over the data of a node that has replicated the root reducer, with a new `version`', async (t) => {
   const options = { ...members(1)[0], storage: disk() }
-  const old = conflux(redux.reduxOptions(combineSlices(cart, ui), options))
-  await redux.createStore(old).perform(added(1))
+  const reducer = combineSlices(cart, ui)
+  const old = conflux({
+    ...options,
+    methods: { dispatch: (action) => action },
+    reduce: (state, action) => reducer(state, action ?? { type: 'init' }),
+  })
+  await old.perform('dispatch', [added(1)])
   await old.close()
   const store = make(t, { ...options, version: 2, migrate: ({ cart }) => ({ cart }) })
   await store.node.ready

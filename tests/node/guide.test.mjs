@@ -133,17 +133,6 @@ describe('the guide', () => {
     assert.equal(out, '<b>Loading…</b>')
   })
 
-  it('shows a Redux store', async () => {
-    const out = await run('redux.js', `
-      const notify = () => {}
-      const reducer = (state = 0, action) => (action.type === 'add' ? state + 1 : state)
-      ${(await block('upgrading', "cluster: 'my-app'")).replace("cluster: 'my-app', channel: { name: 'broadcast' }", "id: 'a', clusterSize: 1, channel: { name: 'memory' }")}
-      await store.perform({ type: 'add' })
-      console.log(store.getState())
-      await node.close()`)
-    assert.equal(out, '1')
-  })
-
   it('shows how to load a WebAssembly module of one’s own', async () => {
     const out = await run('slim.js', `
       import { readFile } from 'node:fs/promises'

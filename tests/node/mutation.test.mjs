@@ -170,7 +170,7 @@ it('keeps plain Redux slices writable and apart from the node, and those of Redu
   b.getState().plain[0].sort()
   assert.throws(() => b.getState().kit[0].sort(), TypeError)
   assert.deepEqual(b.node.getState().plain, [['b', 'a']])
-  assert.throws(() => redux.createStore(b.node).getState().plain[0].sort(), TypeError)
+  assert.throws(() => b.node.getState().plain[0].sort(), TypeError)
 })
 
 it("does not let Vue's v-model write into the state", async (t) => {

@@ -94,7 +94,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'conflux-wasm/svelte': ['avatars', 'cursors', 'fromWritables', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/solid': ['avatars', 'cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/angular': ['injectDocument', 'sharedPresence', 'sharedSignal', 'sharedStatus', 'withFirstView'],
-        'conflux-wasm/redux': ['actionRejected', 'confluxEnhancer', 'createStore', 'invertSync', 'reduxOptions', 'sharedChanged', 'sharedOptions'],
+        'conflux-wasm/redux': ['actionRejected', 'confluxEnhancer', 'invertSync', 'sharedChanged', 'sharedOptions'],
         'conflux-wasm/zustand': ['invertSync', 'shared'],
         'conflux-wasm/shared': ['avatars', 'createShared', 'cursors', 'saveChanges'],
         'conflux-wasm/undo': ['createUndo'],

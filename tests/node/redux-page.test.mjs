@@ -1,5 +1,5 @@
-// The code of docs/redux.md, docs/zustand.md and docs/upgrading.md as it is written, but in a
-// cluster of one, or in a room of `createServer`.
+// The code of docs/redux.md and docs/zustand.md as it is written, but in a cluster of one, or in a
+// room of `createServer`.
 import assert from 'node:assert/strict'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
@@ -23,8 +23,6 @@ const [board, boardServer, poll, pollServer, zundo, ...others] = await snippets(
   'docs/zustand.md',
   'ts',
 )
-// relay/changed-app.test.mjs runs the first example, and guide.test.mjs the second.
-const [, , whole, ...rest] = await snippets('docs/upgrading.md')
 const APP = `
   import { combineSlices, createAsyncThunk, createSlice } from '@reduxjs/toolkit'
   export const cartSlice = createSlice({ name: 'cart', initialState: [], reducers: { added: (cart) => void cart.push(1) } })
@@ -70,7 +68,7 @@ const loadInRoom = async (t, { code }, channel) => {
   return store
 }
 
-it('has only examples that are run', () => assert.deepEqual([more, others, rest], [[], [], []]))
+it('has only examples that are run', () => assert.deepEqual([more, others], [[], []]))
 
 it("two devices share a Redux store, and one user's logout deletes nothing", async (t) => {
   const channelOf = await serve(t, server)
@@ -257,25 +255,6 @@ it('a Zustand key keeps its data when it moves from `keys` to `sync`', async (t)
   store.setState(({ tags }) => ({ tags: [...tags, 'new'] }))
   await settle(store)
   assert.deepEqual(store.conflux.node.getState().tags, ['old', 'new'])
-})
-
-it('a store of Redux Toolkit runs thunks in the page, and shares the actions', async (t) => {
-  const { add, node, store } = await load(t, whole)
-  assert.deepEqual(store.getState(), [])
-  let told = 0
-  store.subscribe(() => told++)
-  await store.dispatch(add('milk'))
-  const [{ id, text, at }] = store.getState()
-  assert.ok(text === 'milk' && id.length > 10 && Math.abs(at - Date.now()) < 10_000)
-  assert.deepEqual([node.getState(), told], [store.getState(), 1])
-  const action = { type: 'todos/added', payload: { text: 'bread' } }
-  assert.equal(store.dispatch(action), action)
-  await node.read()
-  assert.deepEqual(
-    store.getState().map((todo) => todo.text),
-    ['milk', 'bread'],
-  )
-  await node.close()
 })
 
 it('routes zundo and redux-undo, so that an undo leaves the work of others alone', async (t) => {

@@ -295,6 +295,21 @@ it('accepts `undefined` properties with `serialize`, and every node orders the k
     ])
 })
 
+it('warns once, with the path, when JSON drops an `undefined` property', async (t) => {
+  const warned = warnings(t)
+  const methods = { add: (action) => action, clear: () => added({ due: undefined }) }
+  const node = conflux({ ...members(1)[0], methods, reduce: () => ({}) })
+  t.after(() => node.close())
+  for (const _ of [1, 2]) {
+    await node.perform('add', [added({ changes: { owner: undefined } })])
+    await node.perform('clear')
+  }
+  assert.deepEqual(
+    warned.map((text) => /(\S+) is undefined/.exec(text)[1]),
+    ['arguments[0].payload.changes.owner', 'action.payload.due'],
+  )
+})
+
 it('works in a store of Redux Toolkit whose middleware comes after it', async (t) => {
   const store = closing(
     t,

@@ -68,7 +68,7 @@ const FILES = {
   'channels.js': ['channels-alone', 'few', 'api', 'cluster', 'channels', 'all'],
   'react.js': ['bindings'],
   ...Object.fromEntries(
-    ['connection', 'enhancer', 'late-slices', 'replicated', 'node-options', 'values'].map((name) => [`${name}.js`, ['bindings']]),
+    ['connection', 'enhancer', 'node-options', 'values'].map((name) => [`${name}.js`, ['bindings']]),
   ),
   'socket.io.cjs': ['entries', 'channels'],
   'slim.js': ['entries'],

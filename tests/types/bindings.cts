@@ -6,6 +6,6 @@ import server = require('conflux-wasm/socket.io')
 
 declare const node: conflux.Node<string[]>
 const length: number = react.useConflux(node, (state) => state.length)
-const options: redux.StoreOptions<redux.ReduxAction> = { devTools: false }
+const options: Partial<redux.SharedOptions<{ list: string[] }>> = { sync: ['list'] }
 const enhance: Function = server.enhanceServerForSocketIOChannel
-void [length, options, enhance, redux.createStore, redux.reduxOptions]
+void [length, options, enhance, redux.confluxEnhancer]

@@ -2,7 +2,6 @@
 import conflux, { type Present } from 'conflux-wasm'
 import inline from 'conflux-wasm/inline'
 import { useConflux, usePresence } from 'conflux-wasm/react'
-import { createStore, reduxOptions } from 'conflux-wasm/redux'
 import { load } from 'conflux-wasm/slim'
 import { enhanceServerForSocketIOChannel } from 'conflux-wasm/socket.io'
 import { createServer } from 'node:http'
@@ -29,27 +28,6 @@ same<typeof perhaps, number | undefined>(true)
 // @ts-expect-error the state is a list
 useConflux(node, (state) => state.zooby)
 
-type Action = { type: 'add'; text: string } | { type: 'clear' }
-const reducer = (state: string[] = [], action: Action): string[] =>
-  action.type === 'add' ? [...state, action.text] : action.type === 'clear' ? [] : state
-const store = createStore(
-  conflux(
-    reduxOptions(reducer, {
-      id: 'a',
-      clusterSize: 1,
-      channel: { name: 'socket.io', host: 'http://x', channel: 'y' },
-    }),
-  ),
-)
-const todos = store.getState()
-same<typeof todos, string[]>(true)
-const action = store.dispatch({ type: 'add', text: 'milk' })
-same<typeof action.text, string>(true)
-// @ts-expect-error no such action
-store.dispatch({ type: 'zooby' })
-// @ts-expect-error an action has its own fields
-store.dispatch({ type: 'add', text: 7 })
-
 const close: () => Promise<void> = enhanceServerForSocketIOChannel(createServer())
 void close
 
@@ -59,12 +37,6 @@ node.on('commit', ({ index, nodeId, action }) => {
   same<typeof nodeId, string | null>(true)
   same<typeof action, string | undefined>(true)
 })
-createStore(store.node, {
-  devTools: { name: 'todos' },
-  onError: (error, { type }) => void [error.code, type],
-})
-// @ts-expect-error the extension is told a name, and nothing else
-createStore(store.node, { devTools: 'todos' })
 
 const tryEntries = async (module: WebAssembly.Module) => {
   const loaded = await load(fetch('/conflux_bg.wasm'))

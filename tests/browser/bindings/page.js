@@ -1,7 +1,7 @@
 // The page of bindings.test.mjs: one document model, shown by each library's components.
 import conflux from '/conflux-wasm/browser.js'
 import { openHistory, recordHistory } from '/conflux-wasm/history.js'
-import { createStore, reduxOptions, sharedOptions } from 'conflux-wasm/redux'
+import { sharedOptions } from 'conflux-wasm/redux'
 import { withFirstView } from 'conflux-wasm/react'
 import * as react from './react.js'
 import * as redux from './redux.js'
@@ -67,14 +67,6 @@ globalThis.reset = async (library, id) => {
     create,
     field: async (own = channel('a')) =>
       void components.field(target, await create({ channel: own })),
-    async replicatedField() {
-      const node = conflux(
-        reduxOptions((state, action) => ({ doc: reduce(state?.doc, action) }), {
-          channel: channel('a'),
-        }),
-      )
-      components.field(target, await create({}, createStore(node, { provisional: true })))
-    },
     async past(titles) {
       const { node, ...props } = await create({ cluster: id, channel: { name: 'broadcast' } })
       recordHistory(node)

@@ -23,13 +23,10 @@ import { createFrozenCopies } from './frozen-copies.js'
 
 /**
  * @typedef {object} LifeHooks
- * @property {(node: AnyNode) => void} [start] Gets the new node.
  * @property {() => unknown} [found] May replace a cluster's first state.
  * @property {(greeting: Greeting) => void} [greeted] Gets a relay's greeting.
  * @property {() => Promise<void>} [ready] Delays the node's `ready`.
  * @property {(state: unknown) => void} [load] May throw to refuse a loaded state.
- * @property {(node: AnyNode, name: string, args: unknown[]) => void} [call] May throw to refuse a
- *   call of a method.
  * @property {(action: unknown, isMigrated: boolean) => void} [replay] May throw to refuse an older
  *   version's action.
  */
@@ -197,9 +194,7 @@ export class Machine {
     this.dropsAction = false
     try {
       this.args = decodeArgs(args)
-      const list = withNulls(this.args)
-      this.hooks.call?.(node, name, list)
-      action = method.apply(node, list)
+      action = method.apply(node, withNulls(this.args))
       if (action instanceof Error) throw action
     } catch (error) {
       this.thrown = error

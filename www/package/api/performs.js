@@ -37,8 +37,6 @@ export const submit = (
     if (combined) args = combined
     else series.key = ticket
   }
-  const list = withNulls(args)
-  machine.hooks.call?.(context.node, name, list)
   const json = encodeArgs(args, (list) => machine.toJson(list, `\`${name}\`: arguments`))
   // Earlier performs run now, so that only this one runs in `predict`.
   if (onPredict) context.core.provisional()
@@ -54,7 +52,7 @@ export const submit = (
   if (onPredict && machine.names.includes(name))
     predict(context, onPredict, tickets.promise(replaced))
   tickets.performs.delete(replaced)
-  tickets.performs.set(ticket, { name, args: list })
+  tickets.performs.set(ticket, { name, args: withNulls(args) })
   if (series) tickets.join(ticket, series, replaced)
   context.journals?.update()
   context.channel?.performed?.()

@@ -154,7 +154,6 @@ export const start = (context, options) => {
       notice(context, 'error', 'STORAGE_FAILED', `\`offline\` is ignored, because ${DENIED}`),
     )
   context.page = context.platform.watchPage?.(context.core, elastic)
-  context.machine.hooks.start?.(context.node)
 }
 
 /** @type {(context: Context, step: Callback) => unknown} */

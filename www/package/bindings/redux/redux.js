@@ -1,5 +1,4 @@
 // The entry `conflux-wasm/redux`.
 export { actionRejected, confluxEnhancer, sharedChanged } from './enhancer.js'
 export { sharedOptions } from './redux-model.js'
-export { createStore, reduxOptions } from './replicated.js'
 export { invertSync } from '../../sync/node/node-options.js'
