@@ -14,7 +14,6 @@ export const ADD_ONS = `
     enhancers: (defaults) =>
       defaults().concat(confluxEnhancer(conflux, {
         sync: ['notes.items'],
-        merge: true,
         undo: (node) => createUndo(node, { invert: invertSync }),
         shared: { title },
         methods: {

@@ -4,8 +4,8 @@ import { openSite, openTabs } from './site.mjs'
 export const compares =
   'A production build of one Redux Toolkit app in three Chromium tabs: plain, with redux-state-sync, and with the ' +
   'enhancer (IndexedDB). The shared action updates one of 10,000 entities; with `shared` the node reuses the store’s ' +
-  'result, and with `sync` the enhancer compares the states. With `merge` that happens after the dispatch has returned. ' +
-  'Another action updates one of 10,000 rows without ids, which `sync` alone sends whole. For the last rows, the tabs concurrently append 1,000 items to one list.'
+  'result, and with `sync` the enhancer compares the states after the dispatch has returned. ' +
+  'Another action updates one of 10,000 rows without ids. For the last rows, the tabs concurrently append 1,000 items to one list.'
 
 const PLAIN = 'Redux Toolkit'
 const WAYS = [
@@ -13,7 +13,6 @@ const WAYS = [
   ['redux-state-sync', 'sync'],
   ['conflux-wasm', 'conflux'],
   ['conflux-wasm, `sync`', 'changes'],
-  ['conflux-wasm, `merge`', 'merge'],
 ]
 
 const call = (page, name, ...args) =>
@@ -34,7 +33,7 @@ export default async ({ results, rounds, quick }) => {
         times.map(({ returned }) => returned),
         PLAIN,
       )
-      if (['conflux', 'changes', 'merge'].includes(way))
+      if (['conflux', 'changes'].includes(way))
         results.add(
           'a shared dispatch, until committed',
           who,
@@ -50,7 +49,7 @@ export default async ({ results, rounds, quick }) => {
           new Set(states).size,
         )
       }
-      if (['plain', 'changes', 'merge'].includes(way)) {
+      if (['plain', 'changes'].includes(way)) {
         const { times, bytes } = await call(pages[0], 'withoutIds', quick ? 10 : 30)
         const scenario = 'one of 10,000 rows without ids'
         const [returned, committed] = ['returned', 'committed'].map((key) =>

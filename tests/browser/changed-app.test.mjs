@@ -165,7 +165,7 @@ it('runs a store unshared on plain HTTP, and says why', async (t) => {
     const [{ default: conflux }, { shared }, { confluxEnhancer }] = await Promise.all(
       ['browser', 'zustand', 'redux'].map((name) => import(`/conflux-wasm/${name}.js`)),
     )
-    const options = { sync: ['n'], merge: true, cluster: 'app', channel: { name: 'broadcast' } }
+    const options = { sync: ['n'], cluster: 'app', channel: { name: 'broadcast' } }
     const one = zustand.createStore(shared(() => ({ n: 0 }), { conflux, ...options }))
     const other = redux.configureStore({
       reducer: { n: (n = 0, { type }) => (type === 'up' ? n + 1 : n) },

@@ -104,62 +104,57 @@ const work = async (device, script, options) => {
 }
 const toldOf = (page) => page.evaluate(() => told.map(({ data }) => data.rows))
 
-for (const merge of [false, true]) {
-  it(`merge: ${merge}: keeps a second device's persisted data until the app adds it`, async (t) => {
-    const [room, settings] = [`second-${merge}`, { merge, isPersisted: true }]
-    const [phone, laptop] = [await newDevice(t, room, settings), await newDevice(t, room, settings)]
-    const [onPhone, year] = [{ id: 'p' }, { id: 'l', text: 'a year of work' }]
-    const first = await work(phone, "add({ id: 'p' })")
+it("keeps a second device's persisted data until the app adds it", async (t) => {
+  const [room, settings] = ['second', { isPersisted: true }]
+  const [phone, laptop] = [await newDevice(t, room, settings), await newDevice(t, room, settings)]
+  const [onPhone, year] = [{ id: 'p' }, { id: 'l', text: 'a year of work' }]
+  const first = await work(phone, "add({ id: 'p' })")
 
-    let page = await laptop.visit({ stored: { rows: [year] } })
-    assert.deepEqual(await page.evaluate('node.ready.then(() => store.getState().rows)'), [onPhone])
-    assert.doesNotMatch(await page.evaluate("localStorage.getItem('app')"), /a year/)
-    await closePage(page)
-    page = await laptop.visit()
-    await page.waitForFunction('told.length > 0')
-    assert.deepEqual(await toldOf(page), [[year]])
-    await page.evaluate('told[0].add()')
-    await showsRows(first, [onPhone, year])
-    await leave(page)
+  let page = await laptop.visit({ stored: { rows: [year] } })
+  assert.deepEqual(await page.evaluate('node.ready.then(() => store.getState().rows)'), [onPhone])
+  assert.doesNotMatch(await page.evaluate("localStorage.getItem('app')"), /a year/)
+  await closePage(page)
+  page = await laptop.visit()
+  await page.waitForFunction('told.length > 0')
+  assert.deepEqual(await toldOf(page), [[year]])
+  await page.evaluate('told[0].add()')
+  await showsRows(first, [onPhone, year])
+  await leave(page)
 
-    // Both devices now have a stale cache, with an item that has been deleted since.
-    await leave(first)
-    await work(await newDevice(t, room, { merge }), "store.setState({ rows: [{ id: 'p' }] })")
-    for (const device of [laptop, phone]) {
-      page = await work(device, "store.setState({ title: 'back' + Math.random() })")
-      assert.deepEqual([await rowsOf(page), await toldOf(page)], [[onPhone], []])
-    }
-  })
+  // Both devices now have a stale cache, with an item that has been deleted since.
+  await leave(first)
+  await work(await newDevice(t, room), "store.setState({ rows: [{ id: 'p' }] })")
+  for (const device of [laptop, phone]) {
+    page = await work(device, "store.setState({ title: 'back' + Math.random() })")
+    assert.deepEqual([await rowsOf(page), await toldOf(page)], [[onPhone], []])
+  }
+})
 
-  it(`merge: ${merge}: an edit of the cached copy overwrites no newer list, and the rest applies`, async (t) => {
-    const room = `cached-${merge}`
-    const [laptop, phone] = [
-      await newDevice(t, room, { merge }),
-      await newDevice(t, room, { merge }),
-    ]
-    await leave(await work(laptop, "store.setState({ at: [1, 1], rows: [{ id: 'a' }] })"))
-    const other = await work(phone, "store.setState({ at: [2, 2] }), add({ id: 'b' })")
-    const page = await laptop.visit({ isDown: true })
-    await showsRows(page, [{ id: 'a' }])
-    await page.evaluate(`
+it('an edit of the cached copy overwrites no newer list, and the rest applies', async (t) => {
+  const room = 'cached'
+  const [laptop, phone] = [await newDevice(t, room), await newDevice(t, room)]
+  await leave(await work(laptop, "store.setState({ at: [1, 1], rows: [{ id: 'a' }] })"))
+  const other = await work(phone, "store.setState({ at: [2, 2] }), add({ id: 'b' })")
+  const page = await laptop.visit({ isDown: true })
+  await showsRows(page, [{ id: 'a' }])
+  await page.evaluate(`
       store.setState(({ at, rows }) => ({ at: [at[0], 3], rows: [...rows, { id: 'c' }] }))
       setNetwork(true)`)
-    await showsRows(
-      other,
-      [...'abc'].map((id) => ({ id })),
-    )
-    await page.waitForFunction('rejected.length > 0')
-    assert.deepEqual(await page.evaluate('[store.getState().at, rejected]'), [
-      [2, 2],
-      [['SYNC_CONFLICT', [{ path: ['at'], value: [1, 3] }]]],
-    ])
-  })
-}
+  await showsRows(
+    other,
+    [...'abc'].map((id) => ({ id })),
+  )
+  await page.waitForFunction('rejected.length > 0')
+  assert.deepEqual(await page.evaluate('[store.getState().at, rejected]'), [
+    [2, 2],
+    [['SYNC_CONFLICT', [{ path: ['at'], value: [1, 3] }]]],
+  ])
+})
 
 it('keeps an initial state from localStorage before the app overwrites it, at the first join only', async (t) => {
-  const phone = await work(await newDevice(t, 'initial', { merge: true }), "add('phone')")
+  const phone = await work(await newDevice(t, 'initial'), "add('phone')")
   // Without a cached copy of the room, which would show that its data has been shared.
-  const laptop = await newDevice(t, 'initial', { merge: true, storage: 'memory' })
+  const laptop = await newDevice(t, 'initial', { storage: 'memory' })
   const save = "localStorage.setItem('rows', JSON.stringify(store.getState().rows))"
   await closePage(await work(laptop, save, { prepare: `localStorage.setItem('rows', '["mine"]')` }))
   let page = await laptop.visit()
@@ -175,7 +170,7 @@ it('keeps an initial state from localStorage before the app overwrites it, at th
 })
 
 it('stores an offline gesture as one change, without queueing a write for each move', async (t) => {
-  const device = await newDevice(t, 'gesture', { merge: true, offline: true })
+  const device = await newDevice(t, 'gesture', { offline: true })
   const first = await work(device, 'store.setState({ at: [0, 1] })')
   await first.evaluate('setNetwork(false)')
   await first.waitForFunction('!node.status().connected')
@@ -205,8 +200,8 @@ it('stores an offline gesture as one change, without queueing a write for each m
 })
 
 it('shows a lost load only to its owner, until it is discarded', async (t) => {
-  const device = await newDevice(t, 'discard', { merge: true, isPersisted: true })
-  await work(await newDevice(t, 'discard', { merge: true }), "add('shared')")
+  const device = await newDevice(t, 'discard', { isPersisted: true })
+  await work(await newDevice(t, 'discard'), "add('shared')")
   const reports = async (options, script = '') => {
     const page = await work(device, "store.setState({ title: 'x' + Math.random() })", options)
     await page.evaluate('node.read()')
@@ -223,7 +218,7 @@ it('shows a lost load only to its owner, until it is discarded', async (t) => {
   assert.deepEqual(await reports(), [])
 
   // The app may answer before the copy has been written.
-  const quick = await newDevice(t, 'discard', { merge: true, isPersisted: true })
+  const quick = await newDevice(t, 'discard', { isPersisted: true })
   const page = await quick.visit({ stored: { rows: ['mine'] }, answer: 'discard' })
   await page.waitForFunction('told.length > 0')
   await page.evaluate('told[0].answer')
@@ -232,7 +227,7 @@ it('shows a lost load only to its owner, until it is discarded', async (t) => {
 })
 
 it('keeps a load that the room has refused, when it loses on a later visit', async (t) => {
-  const settings = { merge: true, maxActionBytes: 2000 }
+  const settings = { maxActionBytes: 2000 }
   const laptop = await newDevice(t, 'refused', { ...settings, isPersisted: true })
   const rows = ['x'.repeat(3000)]
   const first = await laptop.visit({ stored: { rows } })
@@ -255,7 +250,7 @@ it('takes a later `load` for a stale cache, on the device whose first one was sh
 })
 
 it('keeps showing a lost load that cannot be stored, until the app decides', async (t) => {
-  await work(await newDevice(t, 'full', { merge: true }), "add('shared')")
+  await work(await newDevice(t, 'full'), "add('shared')")
   const prepare = `{
     const { put } = IDBObjectStore.prototype
     IDBObjectStore.prototype.put = function (value, key) {
@@ -264,7 +259,7 @@ it('keeps showing a lost load that cannot be stored, until the app decides', asy
     }
     delete IDBTransaction.prototype.commit
   }`
-  const device = await newDevice(t, 'full', { merge: true, isPersisted: true })
+  const device = await newDevice(t, 'full', { isPersisted: true })
   const page = await device.visit({ stored: { rows: ['mine'] }, prepare })
   await page.waitForEvent('console', (message) => message.text().includes('STORAGE_FAILED'))
   await page.waitForFunction('told.length > 0')
@@ -273,27 +268,8 @@ it('keeps showing a lost load that cannot be stored, until the app decides', asy
   await showsRows(page, ['shared', 'mine'])
 })
 
-it('turns `merge` on with a higher version, and sends the work that the old one has stored', async (t) => {
-  const [laptop, phone] = await Promise.all(
-    [0, 1].map(() => newDevice(t, 'upgrade', { offline: true })),
-  )
-  const old = await work(laptop, "store.setState({ rows: [{ id: 'a', lines: [] }] })")
-  await old.evaluate(`setNetwork(false)
-    store.setState({ rows: [{ id: 'a', lines: ['old'] }] })`)
-  await leave(old)
-  const next = { merge: true, version: 2 }
-  const other = await work(phone, "add({ text: 'phone' })", next)
-  // It edits a line that only its own migrated copy and the stored patch have.
-  const page = await laptop.visit({ ...next, isDown: true })
-  await showsRows(page, [{ id: 'a', lines: ['old'] }])
-  await page.evaluate(`store.setState({ rows: [{ id: 'a', lines: ['old and new'] }] })
-    setNetwork(true)`)
-  await showsRows(other, [{ id: 'a', lines: ['old and new'] }, { text: 'phone' }])
-  assert.deepEqual(await page.evaluate('rejected'), [])
-})
-
 it("reports what no longer fits of an earlier page's stored change", async (t) => {
-  const settings = { merge: true, offline: true }
+  const settings = { offline: true }
   const [laptop, phone] = await Promise.all([0, 1].map(() => newDevice(t, 'stored', settings)))
   const first = await work(laptop, "add('a')")
   await first.evaluate("setNetwork(false), add('b'), node.close()")
@@ -320,7 +296,7 @@ for (const offline of [false, true]) {
     const [room, earlier, other] = ['logout', 'earlier', 'other'].map(
       (name) => `${name}-${offline}`,
     )
-    const device = await newDevice(t, room, { merge: true, offline })
+    const device = await newDevice(t, room, { offline })
     await leave(await work(device, "add('private')", { room: earlier }))
     const page = await work(device, "add('saved')")
     await page.evaluate((room) => {
@@ -348,7 +324,7 @@ for (const offline of [false, true]) {
 }
 
 it("a logout clears the store's rooms in a page that has not connected", async (t) => {
-  const device = await newDevice(t, 'dashboard', { merge: true })
+  const device = await newDevice(t, 'dashboard')
   const page = await work(device, "add('private')")
   await page.evaluate('node.close()')
   assert.equal(await hasCopy(page, 'dashboard'), true)
@@ -360,7 +336,7 @@ it("a logout clears the store's rooms in a page that has not connected", async (
 it('docs/logout.md: a logout resets the store, and empties the copies of all rooms', async (t) => {
   const { code } = (await snippets('docs/logout.md')).find(({ code }) => code.includes('signOut'))
   const [room, other] = ['recipe', 'recipe-other']
-  const device = await newDevice(t, room, { merge: true })
+  const device = await newDevice(t, room)
   const page = await work(device, "add('private')")
   // The store's own logout does not cover this room.
   await page.evaluate((room) => {
@@ -380,7 +356,7 @@ it('docs/logout.md: a logout resets the store, and empties the copies of all roo
   })`)
   assert.deepEqual([await rowsOf(page), await copies()], [[], [false, false]])
 
-  const elsewhere = await newDevice(t, room, { merge: true })
+  const elsewhere = await newDevice(t, room)
   assert.deepEqual(await rowsOf(await work(elsewhere, "add('bob')", { user: 'bob' })), [
     'private',
     'bob',

@@ -124,7 +124,7 @@ const text = ({ text: { applyChange, bindText, plainText, transformEdit }, ...li
   })
 
 const validate = (action, _state, _performer, next) => refusal(next ?? action) ?? true
-const SYNC = { sync: ['list.items'], merge: true, validate }
+const SYNC = { sync: ['list.items'], validate }
 const storeState = {
   seed: (words) => ({ list: { items: itemsOf(words) } }),
   read: ({ list }) => idsOf(list.items),

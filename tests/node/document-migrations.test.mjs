@@ -378,11 +378,6 @@ describe('an edit is not converted if', () => {
     'its item gets a random id and another shape': {
       v2: forEachCard(({ text }) => ({ id: randomUUID(), title: text })),
     },
-    'its item gets a random id in a store without `merge`': {
-      library: 'zustand',
-      v1: { initial: { cards: [] } },
-      v2: { initial: { cards: [] }, ...forEachCard((card) => ({ ...card, id: randomUUID() })) },
-    },
     'its list gets a parent with a random id': {
       v2: { migrate: (old) => ({ boards: [{ id: randomUUID(), ...old }] }) },
     },

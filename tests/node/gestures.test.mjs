@@ -7,7 +7,7 @@ import { imported as conflux } from './support.mjs'
 const undo = (node) => undoEntry.createUndo(node, { invert: redux.invertSync })
 const open = async (t, data, options) => {
   const empty = Object.fromEntries(Object.keys(data).map((key) => [key, null]))
-  const room = await openRoom(t, empty, { merge: true, undo, ...options })
+  const room = await openRoom(t, empty, { undo, ...options })
   room.judge.set(() => data)
   await settle(room.judge, room.ann, room.bob)
   return room

@@ -70,7 +70,7 @@ const STATE = {
 }
 
 it('reduces a stored log of edits to the same data and keys', () => {
-  const { reduce } = redux.sharedOptions({ sync: ['lanes'], merge: true })
+  const { reduce } = redux.sharedOptions({ sync: ['lanes'] })
   const actions = [
     { isLoad: true, changes: { lanes: { value: lanes } } },
     ...LOG.map((edits) => ({ edits })),

@@ -283,7 +283,7 @@ it('a kind needs a higher `version`, and takes over the stored data', async (t) 
     (d) => d.tags.delete('x'),
   )
   assert.deepEqual(second, { seats: [null, 'a'], tags: new Set('y') })
-  assert.deepEqual(await visit({ merge: true, version: 3 }), { seats: [null, 'a'], tags: ['y'] })
+  assert.deepEqual(await visit({ version: 3 }), { seats: [null, 'a'], tags: ['y'] })
 })
 
 it('rejects malformed rules and edits, and new edits in a room without a kind', async (t) => {

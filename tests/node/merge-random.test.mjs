@@ -1,4 +1,4 @@
-// Random data and random edits on stores with `merge`, against an oracle that follows the items by
+// Random data and random edits on stores with `sync`, against an oracle that follows the items by
 // itself. CONFLUX_SEEDS says how many.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
@@ -28,7 +28,6 @@ const openPage = (t, random, room, data, options) => {
   const cache = random(2) ? new Map() : undefined
   const library = ['redux', 'zustand'][random(2)]
   const store = openStore(t, library, render(data, cache), {
-    merge: true,
     channel: { name: 'memory', room },
     ...options,
   })

@@ -5,7 +5,6 @@ import { edit, openRoom, redux, settle, undoEntry } from './stores.mjs'
 
 const open = (t, data, settings) =>
   openRoom(t, data, {
-    merge: true,
     undo: (node) => undoEntry.createUndo(node, { invert: redux.invertSync, ...settings }),
   })
 /** Runs each handler when the last one has reached both pages. */

@@ -17,7 +17,6 @@ import {
 } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
 
-const merge = true
 const texts = (list) => list.map((item) => item.text ?? item).join()
 
 /** The results of a race in which the other recipes edit an item that is removed. */
@@ -31,7 +30,7 @@ const races = async (t, describe, cases, options) => {
         [one, other, expected],
         [other, one, reversed],
       ].map(async ([first, second, result]) => {
-        const { ann, bob } = await openRoom(t, data, { merge, ...options })
+        const { ann, bob } = await openRoom(t, data, { ...options })
         const misses = missesOf(bob)
         await race([ann, ...[first].flat()], [bob, ...[second].flat()])
         const reports = misses.map(() => ' missed')
@@ -64,7 +63,7 @@ it('merges lists whose items have no id, a missing one or the same one', async (
 })
 
 it('tells the rows of `Array(n).fill(row)` apart', async (t) => {
-  const { ann, bob } = await openRoom(t, { rows: Array(4).fill({}) }, { merge })
+  const { ann, bob } = await openRoom(t, { rows: Array(4).fill({}) })
   const row = {}
   ann.set(() => ({ rows: Array(4).fill(row) }))
   await undefined
@@ -237,7 +236,7 @@ it('does not take another item with the same id for a moved one', async (t) => {
   await races(t, lanesOf, [[data, replace, write, '|q,x|r']])
 
   // The first card has taken its name along, so a late edit finds it and not its successor.
-  const { ann, bob } = await openRoom(t, board, { merge })
+  const { ann, bob } = await openRoom(t, board)
   bob.node.simulate({ isolated: true })
   edit(bob, write)
   edit(ann, ...move(1))
@@ -252,7 +251,7 @@ it('does not take another item with the same id for a moved one', async (t) => {
 it('forms no cycle, and reports the move that would', async (t) => {
   warnings(t)
   const tree = ['a', 'b'].map((id) => ({ id, children: [] }))
-  const { ann, bob } = await openRoom(t, { tree }, { merge })
+  const { ann, bob } = await openRoom(t, { tree })
   await race(
     [ann, (d) => d.tree[1].children.push(d.tree.shift())],
     [
@@ -271,7 +270,7 @@ it('forms no cycle, and reports the move that would', async (t) => {
 it('reports a string whose move has lost its source, because it may have been a new one', async (t) => {
   warnings(t)
   const todos = [['urgent'], []].map((tags, id) => ({ id, tags }))
-  const { ann, bob } = await openRoom(t, { todos }, { merge })
+  const { ann, bob } = await openRoom(t, { todos })
   await race(
     [ann, (d) => d.todos.shift()],
     [bob, (d) => d.todos[1].tags.push(d.todos[0].tags.pop())],
@@ -281,7 +280,7 @@ it('reports a string whose move has lost its source, because it may have been a 
 
 it('applies later edits of an item whose move was rejected', async (t) => {
   const validate = (_action, _state, _performer, next) => next.lanes[1].cards.length === 0
-  const { ann } = await openRoom(t, board, { merge, validate })
+  const { ann } = await openRoom(t, board, { validate })
   ann.node.simulate({ isolated: true })
   edit(ann, ...move(1))
   await undefined
@@ -293,9 +292,9 @@ it('applies later edits of an item whose move was rejected', async (t) => {
 
 it('reports an edit of an item that only its own defaults had', async (t) => {
   warnings(t)
-  const { judge } = await openRoom(t, { rows: [{ text: 'shared' }] }, { merge })
+  const { judge } = await openRoom(t, { rows: [{ text: 'shared' }] })
   const channel = { name: 'memory', room: judge.node.room }
-  const late = openStore(t, 'redux', { rows: [{ text: '' }] }, { merge, channel })
+  const late = openStore(t, 'redux', { rows: [{ text: '' }] }, { channel })
   edit(
     late,
     (d) => (d.rows[0].text = 'typed'),
@@ -311,7 +310,7 @@ it('reports an edit of an item that only its own defaults had', async (t) => {
 it('keeps local properties with their rows, and hidden ids out of the data', async (t) => {
   const seen = []
   const validate = (_action, state, _performer, next) => void seen.push(state, next)
-  const options = { merge, local: ['rows.*.isOpen'], validate }
+  const options = { local: ['rows.*.isOpen'], validate }
   const { ann, bob } = await openRoom(t, { rows: [{ text: 'a' }, { text: 'b' }] }, options)
   edit(bob, (d) => (d.rows[0].isOpen = true))
   edit(ann, (d) => (d.rows[0].text = 'a1'))
@@ -325,7 +324,7 @@ it('keeps local properties with their rows, and hidden ids out of the data', asy
 
 it('sends only the change, among 2,000 copied rows and in a long string', async (t) => {
   const rows = Array.from({ length: 2000 }, (_, i) => ({ text: `${i}` }))
-  const { judge, ann } = await openRoom(t, { rows, story: '' }, { merge })
+  const { judge, ann } = await openRoom(t, { rows, story: '' })
   edit(ann, (d) => (d.story = '😀'.repeat(10_000)))
   await settle(ann, judge)
   const sizes = []
@@ -350,7 +349,7 @@ it('sends only the change, among 2,000 copied rows and in a long string', async 
 it('names the path once when it sorts or clears a list, and when that is undone', async (t) => {
   const rows = Array.from({ length: 1000 }, (_, id) => ({ id }))
   const undo = (node) => undoEntry.createUndo(node, { invert: redux.invertSync })
-  const { judge, ann } = await openRoom(t, { rows }, { merge, undo })
+  const { judge, ann } = await openRoom(t, { rows }, { undo })
   const counts = []
   judge.node.on('commit', ({ action }) => counts.push(action.edits.length))
   for (const recipe of [(d) => d.rows.reverse(), (d) => (d.rows = [])]) {
@@ -364,7 +363,7 @@ it('names the path once when it sorts or clears a list, and when that is undone'
 
 it('lets the last writer of a long string win, and keeps showing its text meanwhile', async (t) => {
   const story = 'Once upon a time. '.repeat(50)
-  const { ann, bob } = await openRoom(t, { story }, { merge })
+  const { ann, bob } = await openRoom(t, { story })
   const shown = new Set()
   bob.node.simulate({ latency: 20 })
   edit(ann, (d) => (d.story = `Ann: ${d.story}`))
@@ -382,14 +381,14 @@ it('lets the last writer of a long string win, and keeps showing its text meanwh
 })
 
 it('sends the dispatches of a handler one by one if together they are too large', async (t) => {
-  const { ann, bob } = await openRoom(t, { rows: [] }, { merge, maxActionBytes: 3000 })
+  const { ann, bob } = await openRoom(t, { rows: [] }, { maxActionBytes: 3000 })
   edit(ann, ...[...'abcde'].map((text) => (d) => d.rows.push(text.repeat(1000))))
   await settle(ann, bob)
   assert.deepEqual([bob.get().rows.length, ann.rejected], [5, []])
 })
 
 it('splits a large import into a few changes', async (t) => {
-  const { ann, bob } = await openRoom(t, { rows: [] }, { merge, maxActionBytes: 3000 })
+  const { ann, bob } = await openRoom(t, { rows: [] }, { maxActionBytes: 3000 })
   let changes = 0
   bob.node.on('commit', () => changes++)
   const rows = Array.from({ length: 200 }, (_, id) => ({ id }))
@@ -400,7 +399,7 @@ it('splits a large import into a few changes', async (t) => {
 
 it('sends a change before a later action or perform of the same handler', async (t) => {
   const log = (state = [], { type }) => (type === 'log/added' ? [...state, type] : state)
-  const options = { ...members(1)[0], storage: disk(), merge, sync: ['rows'], shared: { log } }
+  const options = { ...members(1)[0], storage: disk(), sync: ['rows'], shared: { log } }
   const store = openStore(t, 'redux', { rows: [], log: [] }, options)
   await settle(store)
   const order = []
@@ -412,7 +411,7 @@ it('sends a change before a later action or perform of the same handler', async 
   assert.deepEqual(order, ['@@conflux/load', 'first', 'log/added', 'log/direct'])
 })
 
-it('needs a higher `version` to be turned on, and keeps the data and its keys', async (t) => {
+it('needs a higher `version` for other rules, and keeps the data and its keys', async (t) => {
   warnings(t)
   const options = { ...members(1)[0], storage: disk() }
   const visit = async (more, ...recipes) => {
@@ -427,12 +426,12 @@ it('needs a higher `version` to be turned on, and keeps the data and its keys', 
     }
   }
   await visit({}, (d) => d.rows.push({ text: 'a' }))
-  await assert.rejects(visit({ merge }), /`merge` has changed: raise `version`/)
-  const second = await visit({ merge, version: 2 }, (d) => d.rows.push({ text: 'b' }))
+  await assert.rejects(visit({ merge: { rows: 'key' } }), /`merge` has changed: raise `version`/)
+  const second = await visit({ version: 2 }, (d) => d.rows.push({ text: 'b' }))
   const migrate = ({ rows }) => ({
     rows: rows.map((row) => Object.assign(row, { n: 0 })).reverse(),
   })
-  const third = await visit({ merge, version: 3, migrate })
+  const third = await visit({ version: 3, migrate })
   const keysOf = (state) => state['@@conflux'].merge.ids.rows.keys
   assert.deepEqual(
     [texts(second.rows), texts(third.rows), keysOf(third)],
@@ -442,7 +441,7 @@ it('needs a higher `version` to be turned on, and keeps the data and its keys', 
 })
 
 it('does not trust the page', async (t) => {
-  const options = { sync: ['doc.list'], local: ['doc.list.*.isOpen'], merge, ...members(1)[0] }
+  const options = { sync: ['doc.list'], local: ['doc.list.*.isOpen'], ...members(1)[0] }
   const node = conflux(redux.sharedOptions(options))
   t.after(() => node.close())
   const change = { type: '@@conflux/change', label: 'x' }
@@ -486,8 +485,8 @@ it('does not trust the page', async (t) => {
 
 it('names mistakes in the option', (t) => {
   for (const [merge, problem] of [
-    ['id', /`merge` must be true/],
-    [{ rows: true }, /`merge` must be true/],
+    ['id', /`merge` must be an object/],
+    [{ rows: true }, /`merge` must be an object/],
     [{ rwos: '_id' }, /`rwos`, which is not inside a path of `sync`/],
   ])
     assert.throws(() => openStore(t, 'zustand', { rows: [] }, { merge, ...members(1)[0] }), problem)

@@ -135,7 +135,6 @@ it("the server rejects the 51st item, and every change to another user's note", 
       { notes: { items: [] } },
       {
         sync: ['notes.items'],
-        merge: true,
         shared: { cart: (cart = [], { type }) => (type === 'cart/added' ? [...cart, 1] : cart) },
         channel: channelOf(user),
       },
@@ -251,7 +250,7 @@ it('a Zustand key keeps its data when it moves from `keys` to `sync`', async (t)
   const old = await open({ keys: ['tags'] })
   old.setState({ tags: ['old'] })
   await old.conflux.disconnect()
-  const store = await open({ sync: ['tags'], merge: true, version: 2 })
+  const store = await open({ sync: ['tags'], version: 2 })
   store.setState(({ tags }) => ({ tags: [...tags, 'new'] }))
   await settle(store)
   assert.deepEqual(store.conflux.node.getState().tags, ['old', 'new'])

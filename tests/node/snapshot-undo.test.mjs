@@ -20,15 +20,13 @@ import { imported as conflux } from './support.mjs'
 const withZundo = (t, { node }, settings) => {
   const channel = { name: 'memory', room: node.room }
   const creator = temporal(() => ({ tables: [], zoom: 1 }), settings)
-  const store = createStore(
-    zustand.shared(creator, { conflux, sync: ['tables'], merge: true, channel }),
-  )
+  const store = createStore(zustand.shared(creator, { conflux, sync: ['tables'], channel }))
   t.after(() => store.conflux.node.close())
   return Object.assign(store, { history: () => store.temporal.getState() })
 }
 
 it('zundo neither records nor reverts remote changes', async (t) => {
-  const { ann } = await openRoom(t, { tables: ['users'] }, { merge: true })
+  const { ann } = await openRoom(t, { tables: ['users'] })
   const [idle, early] = [withZundo(t, ann), withZundo(t, ann)]
   // This snapshot has no tables.
   early.setState({ zoom: 2 })
@@ -50,12 +48,12 @@ it('zundo neither records nor reverts remote changes', async (t) => {
 it('in development, warns if either library records shared data', async (t) => {
   inDevelopment(t)
   const warned = warnings(t)
-  const { ann } = await openRoom(t, { tables: [] }, { merge: true })
+  const { ann } = await openRoom(t, { tables: [] })
   withZundo(t, ann, { partialize: ({ zoom }) => ({ zoom }) }).setState({ zoom: 2 })
   assert.deepEqual(warned, [])
   withZundo(t, ann).setState({ zoom: 2 })
   const reducer = combineReducers({ doc: undoable((state = []) => state) })
-  const options = { sync: ['doc.present'], merge: true, ...members(1)[0] }
+  const options = { sync: ['doc.present'], ...members(1)[0] }
   const store = legacy_createStore(reducer, redux.confluxEnhancer(conflux, options))
   t.after(() => store.node.close())
   assert.deepEqual(

@@ -13,7 +13,7 @@ it('derives local state after remote changes, rollbacks and loads, before subscr
   const validate = (_action, _state, _performer, next) => !next.rows.includes('bad')
   for (const library of ['redux', 'zustand']) {
     const channel = { name: 'memory', room: `derive-${library}` }
-    const options = { sync: ['rows'], merge: true, channel, derive, validate }
+    const options = { sync: ['rows'], channel, derive, validate }
     const [store, other] = [0, 1].map(() => openStore(t, library, initial, options))
     const seen = new Set()
     store.subscribe(() => seen.add(`${store.get().rows}: ${store.get().count}`))
@@ -63,27 +63,25 @@ it('gives `derive` the previous state, and lets it change no shared data', async
 
 it('shows `validate` the defaults of unwritten paths, and the released `paths`', async (t) => {
   const initialState = { notes: { items: [], tags: ['all'] } }
-  for (const merge of [false, true]) {
-    for (const hasJudge of [false, true]) {
-      const calls = []
-      const validate = ({ paths }, state, _, next) => void calls.push([paths, state, next])
-      const channel = { name: 'memory', room: `plain-${merge}-${hasJudge}` }
-      const options = { sync: ['notes.items', 'notes.tags'], merge, channel }
-      if (hasJudge) {
-        const judge = conflux(redux.sharedOptions({ ...options, validate, initialState }))
-        t.after(() => judge.close())
-        await judge.ready
-      }
-      const store = openStore(t, 'redux', initialState, {
-        ...options,
-        ...(!hasJudge && { validate }),
-      })
-      edit(store, (d) => d.notes.items.push({ id: 'a' }))
-      await settle(store)
-      assert.deepEqual(calls, [
-        [[['notes', 'items']], initialState, initialState],
-        [[['notes', 'items', 'a']], initialState, store.get()],
-      ])
+  for (const hasJudge of [false, true]) {
+    const calls = []
+    const validate = ({ paths }, state, _, next) => void calls.push([paths, state, next])
+    const channel = { name: 'memory', room: `plain-${hasJudge}` }
+    const options = { sync: ['notes.items', 'notes.tags'], channel }
+    if (hasJudge) {
+      const judge = conflux(redux.sharedOptions({ ...options, validate, initialState }))
+      t.after(() => judge.close())
+      await judge.ready
     }
+    const store = openStore(t, 'redux', initialState, {
+      ...options,
+      ...(!hasJudge && { validate }),
+    })
+    edit(store, (d) => d.notes.items.push({ id: 'a' }))
+    await settle(store)
+    assert.deepEqual(calls, [
+      [[['notes', 'items']], initialState, initialState],
+      [[['notes', 'items', 'a']], initialState, store.get()],
+    ])
   }
 })

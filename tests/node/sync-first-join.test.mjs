@@ -9,7 +9,7 @@ const join = async (t, other, library, initial, { loaded, ...options } = {}) => 
   let offer
   const channel = { name: 'memory', room: other.node.room }
   const onUnshared = (unshared) => (offer = unshared)
-  const store = openStore(t, library, initial, { merge: true, channel, onUnshared, ...options })
+  const store = openStore(t, library, initial, { channel, onUnshared, ...options })
   if (loaded) store.load(() => loaded)
   await settle(store)
   await settle(store)
@@ -18,11 +18,7 @@ const join = async (t, other, library, initial, { loaded, ...options } = {}) => 
 
 for (const library of ['redux', 'zustand']) {
   it(`${library}: offers an initial state that the room lacks, and adds it`, async (t) => {
-    const { ann } = await openRoom(
-      t,
-      { doc: { forms: [{ id: 'new' }], title: 'Ours' } },
-      { merge: true },
-    )
+    const { ann } = await openRoom(t, { doc: { forms: [{ id: 'new' }], title: 'Ours' } })
     const stored = { doc: { forms: [{ id: 'a year of work' }], title: '' } }
     const loading = await join(t, ann, library, stored, { loaded: structuredClone(stored) })
     const { store, offer } = await join(t, ann, library, stored)
@@ -37,7 +33,7 @@ for (const library of ['redux', 'zustand']) {
   it(`${library}: asks nothing about constant or empty defaults, also after a migration`, async (t) => {
     warnings(t)
     const defaults = { title: 'Untitled', rows: [{ text: 'An example' }] }
-    const { ann } = await openRoom(t, defaults, { merge: true })
+    const { ann } = await openRoom(t, defaults)
     edit(ann, (d) => Object.assign(d, { title: 'Plan', rows: [] }))
     await settle(ann)
     for (const [initial, options] of [
@@ -55,7 +51,7 @@ for (const library of ['redux', 'zustand']) {
 it("asks nothing about the server's `initialState` in a room that began with a load", async (t) => {
   const initialState = { title: 'Untitled' }
   const channel = { name: 'memory', room: 'loaded', role: 'judge' }
-  const node = conflux(redux.sharedOptions({ sync: ['title'], merge: true, initialState, channel }))
+  const node = conflux(redux.sharedOptions({ sync: ['title'], initialState, channel }))
   t.after(() => node.close())
   await node.ready
   await join(t, { node }, 'redux', initialState, { loaded: { title: 'Plan' } })
@@ -65,12 +61,11 @@ it("asks nothing about the server's `initialState` in a room that began with a l
 
 it("learns the server's `initialState` in an existing room with the next version", async (t) => {
   warnings(t)
-  const { ann } = await openRoom(t, { rows: ['loaded'] }, { merge: true })
+  const { ann } = await openRoom(t, { rows: ['loaded'] })
   const initialState = { rows: ['example'] }
   assert.deepEqual((await join(t, ann, 'redux', initialState)).offer.data, initialState)
   const options = {
     sync: ['rows'],
-    merge: true,
     version: 2,
     channel: { name: 'memory', room: ann.node.room },
   }
@@ -81,7 +76,7 @@ it("learns the server's `initialState` in an existing room with the next version
 })
 
 it('adds the slots of an initial state', async (t) => {
-  const { ann } = await openRoom(t, { steps: [true, false, false] }, { merge: true })
+  const { ann } = await openRoom(t, { steps: [true, false, false] })
   const { store, offer } = await join(t, ann, 'zustand', { steps: [false, true, false] })
   await offer.add()
   await settle(store, ann)
@@ -138,7 +133,7 @@ for (const [name, initial, shared, mine, expected, dropped = []] of [
 ]) {
   it(`add() ${name}`, async (t) => {
     warnings(t)
-    const { ann } = await openRoom(t, { rows: initial }, { merge: true })
+    const { ann } = await openRoom(t, { rows: initial })
     ann.set(() => ({ rows: shared }))
     await settle(ann)
     const { store, offer } = await join(

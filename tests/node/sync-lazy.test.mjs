@@ -15,10 +15,10 @@ const listSlice = (name) =>
 const [todos, notes] = [listSlice('todos'), listSlice('notes')]
 
 /** Ann has written a note and a to-do. Bob has received both, but his reducer lacks the notes. */
-const begin = async (t, merge, middleware = []) => {
+const begin = async (t, middleware = []) => {
   const reducers = [combineSlices(todos, notes), combineSlices(todos)]
   const [ann, bob] = members(2).map((member, i) => {
-    const options = { ...member, sync: ['todos.items', 'notes.items'], merge }
+    const options = { ...member, sync: ['todos.items', 'notes.items'] }
     const store = configureStore({
       reducer: reducers[i],
       middleware: () => (i === 1 ? middleware : []),
@@ -36,30 +36,28 @@ const begin = async (t, merge, middleware = []) => {
   return { ann, bob, inject: () => notes.injectInto(reducers[1]) }
 }
 
-for (const merge of [true, false]) {
-  it(`shows an injected slice's shared data without any action (merge: ${merge})`, async (t) => {
-    const { ann, bob, inject } = await begin(t, merge)
-    const { selectSlice } = inject()
-    // As `useSelector` does when the route mounts.
-    let shown = selectSlice(bob.getState())
-    bob.subscribe(() => (shown = selectSlice(bob.getState())))
-    await setImmediate()
-    assert.deepEqual(shown, { items: ['note'], isOpen: false })
+it("shows an injected slice's shared data without any action", async (t) => {
+  const { ann, bob, inject } = await begin(t)
+  const { selectSlice } = inject()
+  // As `useSelector` does when the route mounts.
+  let shown = selectSlice(bob.getState())
+  bob.subscribe(() => (shown = selectSlice(bob.getState())))
+  await setImmediate()
+  assert.deepEqual(shown, { items: ['note'], isOpen: false })
 
-    bob.dispatch(notes.actions.added('reply'))
-    await settle(bob, ann)
-    assert.deepEqual(ann.getState().notes.items, ['note', 'reply'])
-  })
+  bob.dispatch(notes.actions.added('reply'))
+  await settle(bob, ann)
+  assert.deepEqual(ann.getState().notes.items, ['note', 'reply'])
+})
 
-  it(`applies a remote change that is the first action after an injection (merge: ${merge})`, async (t) => {
-    const { ann, bob, inject } = await begin(t, merge)
-    inject()
-    const changed = new Promise((resolve) => bob.subscribe(() => resolve(bob.getState())))
-    ann.dispatch(todos.actions.added('todo'))
-    const state = await changed
-    assert.deepEqual([state.todos.items, state.notes.items], [['first', 'todo'], ['note']])
-  })
-}
+it('applies a remote change that is the first action after an injection', async (t) => {
+  const { ann, bob, inject } = await begin(t)
+  inject()
+  const changed = new Promise((resolve) => bob.subscribe(() => resolve(bob.getState())))
+  ann.dispatch(todos.actions.added('todo'))
+  const state = await changed
+  assert.deepEqual([state.todos.items, state.notes.items], [['first', 'todo'], ['note']])
+})
 
 it('announces an injection once, even if a middleware drops the action', async (t) => {
   let count = 0
@@ -69,7 +67,7 @@ it('announces an injection once, even if a middleware drops the action', async (
     if (++count < 10) store.getState()
     return undefined
   }
-  const { bob, inject } = await begin(t, true, [dropping])
+  const { bob, inject } = await begin(t, [dropping])
   inject()
   bob.getState()
   await setImmediate()

@@ -113,7 +113,7 @@ it("a document's drag is one undo step", async (t) => {
 
 /** The states of a Redux and a Zustand store after a third one has run `recipe`. */
 const afterRemote = async (t, data, sync, { derive }, recipe) => {
-  const { judge, ann, bob } = await openRoom(t, data, { sync, merge: true, derive })
+  const { judge, ann, bob } = await openRoom(t, data, { sync, derive })
   edit(judge, recipe)
   await settle(judge, ann, bob)
   assert.deepEqual(ann.get(), bob.get())
@@ -173,7 +173,7 @@ it('shares a map with dates and sets', async (t) => {
 
 it('makes each drag one undo step', async (t) => {
   const undo = (node) => undoEntry.createUndo(node, { invert: redux.invertSync })
-  const { ann } = await openRoom(t, { x: 0 }, { merge: true, undo })
+  const { ann } = await openRoom(t, { x: 0 }, { undo })
   const page = (globalThis.window = new EventTarget())
   drags.markDrags(page, ann)
   delete globalThis.window
@@ -189,11 +189,7 @@ it('makes each drag one undo step', async (t) => {
 })
 
 it('rejects a column that a new row lacks', async (t) => {
-  const { ann, bob } = await openRoom(
-    t,
-    { columns: ['A'], rows: [['a']] },
-    { merge: true, ...table },
-  )
+  const { ann, bob } = await openRoom(t, { columns: ['A'], rows: [['a']] }, { ...table })
   await race(
     [ann, (d) => d.rows.push(['b'])],
     [bob, (d) => d.columns.push('B'), (d) => d.rows[0].push('')],
@@ -202,7 +198,7 @@ it('rejects a column that a new row lacks', async (t) => {
 })
 
 it('fills a room with saved notes, without an edit', async (t) => {
-  const options = { sync: ['notes'], merge: true, channel: { name: 'memory', room: 'saved' } }
+  const options = { sync: ['notes'], channel: { name: 'memory', room: 'saved' } }
   const reducer = (state = { notes: [] }, { type, payload }) =>
     type === 'notes/loaded' ? { notes: payload } : state
   const store = legacy_createStore(
@@ -220,11 +216,11 @@ it('fills a room with saved notes, without an edit', async (t) => {
 })
 
 it("asks before it adds a device's notes", async (t) => {
-  const { judge } = await openRoom(t, { notes: ['shared'] }, { merge: true })
+  const { judge } = await openRoom(t, { notes: ['shared'] })
   const questions = []
   globalThis.confirm = (question) => questions.push(question)
   const channel = { name: 'memory', room: judge.node.room }
-  const store = openStore(t, 'redux', { notes: [] }, { merge: true, channel, ...unshared })
+  const store = openStore(t, 'redux', { notes: [] }, { channel, ...unshared })
   store.load(() => ({ notes: ['a', 'b'] }))
   await new Promise((resolve) => judge.subscribe(() => judge.get().notes.length > 1 && resolve()))
   await settle(store)

@@ -181,7 +181,6 @@ it('three stores converge, lose no change, and keep local data, under latency, r
       channel: { name: 'memory', room: `sync-${seed}` },
       validate: ({ label }) => !label.endsWith('!'),
       onUnshared: ({ discard }) => discard(),
-      merge: seed % 2 === 0,
     }
     const [steps, log] = [[], []]
     const open = () => {

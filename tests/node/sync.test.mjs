@@ -202,7 +202,7 @@ it('sends only the change, and keeps the identity of everything else', async (t)
   })
   const [sent, before] = [[], b.getState()]
   b.conflux.node.on('commit', ({ action }) => sent.push(JSON.stringify(action).length))
-  a.list((list) => list.with(7, { ...list[7], done: true }))
+  await a.list((list) => list.with(7, { ...list[7], done: true }))
   a.list((list) => [...list.slice(1), list[0]])
   const own = a.getState()
   await settle(a, b)
@@ -227,7 +227,7 @@ it('rolls a rejected change back alone, and gives `validate` the paths and both 
     { validate: (...args) => (args[1].map?.a === undefined ? true : validate(...args)) },
   )
   for (const key of 'abc')
-    a.setState(({ map }) => ({ map: { ...map, [key]: 1 } }), false, `set ${key}`)
+    await a.setState(({ map }) => ({ map: { ...map, [key]: 1 } }), false, `set ${key}`)
   await settle(a, b)
   assert.deepEqual(
     [a.getState().map, b.getState().map, a.rejected],
@@ -241,7 +241,7 @@ it('rolls a rejected change back alone, and gives `validate` the paths and both 
   ])
 })
 
-it('does not trust the page', async (t) => {
+it('does not trust a change with patches', async (t) => {
   const seen = []
   const node = conflux(
     sharedOptions({
@@ -285,7 +285,7 @@ it('does not trust the page', async (t) => {
 it('rejects what is not JSON, and names its path and the fix', async (t) => {
   warnings(t)
   const [a, b] = await zustandPair(t, { list: [item('a')] })
-  a.list(([first]) => [{ ...first, due: new Date() }])
+  await a.list(([first]) => [{ ...first, due: new Date() }])
   a.setState({ title: 'kept' })
   await new Promise((resolve) => a.subscribe(resolve))
   await settle(a, b)
@@ -378,7 +378,9 @@ it('sends the first values of preloaded paths in one change, and leaves a defaul
   t.after(() => Promise.all([a.node.close(), b.node.close()]))
   await settle(a, b)
   const changes = []
-  b.node.on('commit', ({ action }) => changes.push(Object.keys(action.changes)))
+  b.node.on('commit', ({ action }) =>
+    changes.push(action.edits?.map(({ path }) => path[0]) ?? Object.keys(action.changes)),
+  )
   const entities = { 0: item('0', { liked: true }) }
   a.dispatch({ type: 'edited', payload: { entities } })
   a.dispatch({ type: 'loaded', payload: { users: ['ann'] } })
@@ -407,7 +409,7 @@ it('merges an edit that was made before the state arrived, or rejects it, but ov
   await settle(second)
   assert.deepEqual(
     [second.getState(), second.rejected.length],
-    [{ ...stored, list: [...stored.list, item('b')], title: 'new' }, 2],
+    [{ list: [...stored.list, item('b')], map: { tags: ['kept', 'early'] }, title: 'new' }, 1],
   )
 })
 
@@ -472,13 +474,13 @@ it('undoes and redoes changes, and leaves later edits of others alone', async (t
     typed('ann'),
     removed('b'),
   ])
-    a.dispatch(action)
+    await a.dispatch(action)
   await a.undo.undo()
   await settle(a, b)
   assert.deepEqual([a.ids(), b.ids()], ['abc', 'abc'])
   for (const action of [selected('a'), typed(' and bob')]) b.dispatch(action)
   await settle(a, b)
-  await assert.rejects(a.undo.undo(), /notes.items.entities.a.text/)
+  await assert.rejects(a.undo.undo(), { code: 'SYNC_CONFLICT' })
   await a.undo.undo()
   await settle(a, b)
   assert.deepEqual(b.getState().notes.items, {
@@ -522,19 +524,17 @@ it('names changes in the DevTools, whose replays send nothing', async (t) => {
 })
 
 it('gives a slice that is injected later its data before its first action', async (t) => {
-  for (const merge of [false, true]) {
-    const [one, other] = members(2).map((member) => ({ ...member, merge }))
-    const reducer = combineSlices({ ui: (state = 0) => state })
-    const [a, b] = [reduxStore(t, one), reduxStore(t, other, { reducer })]
-    a.dispatch(added('a'))
-    await settle(a, b)
-    assert.deepEqual(b.getState(), { ui: 0 })
-    reducer.inject(notes)
-    b.dispatch(added('b'))
-    assert.equal(b.ids(), 'ab')
-    await settle(a, b)
-    assert.equal(a.ids(), 'ab')
-  }
+  const [one, other] = members(2)
+  const reducer = combineSlices({ ui: (state = 0) => state })
+  const [a, b] = [reduxStore(t, one), reduxStore(t, other, { reducer })]
+  a.dispatch(added('a'))
+  await settle(a, b)
+  assert.deepEqual(b.getState(), { ui: 0 })
+  reducer.inject(notes)
+  b.dispatch(added('b'))
+  assert.equal(b.ids(), 'ab')
+  await settle(a, b)
+  assert.equal(a.ids(), 'ab')
 })
 
 it('starts another room from the defaults, not from the last room or `preloadedState`', async (t) => {
@@ -604,6 +604,27 @@ it('refuses to drop stored actions when their slice moves to `sync`', async (t) 
   assert.match(error.message, /notes\/added needs its reducer/)
 })
 
+it('treats `merge: true` as the default, and keeps no bookkeeping without `sync`', async (t) => {
+  const options = { ...members(1)[0], storage: disk() }
+  for (const merge of [true, undefined, {}]) {
+    const store = zustandStore(t, { ...options, merge })
+    await store.conflux.node.ready
+    store.list((list) => [...list, item(`${list.length}`)])
+    await store.conflux.disconnect()
+    assert.equal(store.rejected.length, 0)
+  }
+  const last = zustandStore(t, options)
+  await settle(last)
+  assert.equal(ids(last.getState().list), '012')
+
+  for (const sync of [undefined, []]) {
+    const { node } = reduxStore(t, { ...members(1)[0], sync, shared: { notes: notes.reducer } })
+    const change = { type: '@@conflux/change', label: 'old', edits: [] }
+    await assert.rejects(node.perform('dispatch', [change]), /not in `sync`/)
+    assert.deepEqual(Object.keys(node.getState()['@@conflux']), ['keys', 'unused', 'missed'])
+  }
+})
+
 it('names mistakes in the options', (t) => {
   const enhancers = (defaults) =>
     defaults().concat(confluxEnhancer(conflux, { sync: ['notes'], autoConnect: false }))
@@ -613,6 +634,7 @@ it('names mistakes in the options', (t) => {
   )
   for (const [options, problem] of [
     [{ sync: 'list' }, /array of paths/],
+    [{ merge: false }, /`merge` cannot be false: remove it, and increase `version`/],
     [{ sync: ['lsit'] }, /`lsit`, which is not a state value/],
     [{ sync: ['list.*'] }, /only `local`/],
     [{ sync: ['map', 'map.a'] }, /`map` is already shared/],

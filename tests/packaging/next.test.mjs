@@ -38,7 +38,7 @@ const PATTERNS = {
   zustand: [
     `import { shared } from 'conflux-wasm/zustand'
     import { create } from 'zustand'
-    const useStore = create(shared(() => ({ n: 0 }), { conflux, ${tabs('zustand')}, sync: ['n'], merge: true }))`,
+    const useStore = create(shared(() => ({ n: 0 }), { conflux, ${tabs('zustand')}, sync: ['n'] }))`,
     'const count = useStore((it) => it.n); const add = () => useStore.setState({ n: count + 1 })',
   ],
   redux: [
@@ -46,7 +46,7 @@ const PATTERNS = {
     import { confluxEnhancer } from 'conflux-wasm/redux'
     const store = configureStore({
       reducer: { n: (n = 0, { type }) => n + Number(type === 'add') },
-      enhancers: (get) => get().concat(confluxEnhancer(conflux, { ${tabs('redux')}, sync: ['n'], merge: true })),
+      enhancers: (get) => get().concat(confluxEnhancer(conflux, { ${tabs('redux')}, sync: ['n'] })),
     })`,
     `const count = useSyncExternalStore(store.subscribe, () => store.getState().n, () => 0)
     const add = () => store.dispatch({ type: 'add' })`,

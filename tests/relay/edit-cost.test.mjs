@@ -161,7 +161,7 @@ describe("an edit's work does not grow with the data", () => {
       )
   })
 
-  it('in Redux and Zustand stores with `merge`', async (t) => {
+  it('in Redux and Zustand stores with `sync`', async (t) => {
     const rooms = []
     for (const size of [SMALL, LARGE]) {
       const options = { ...RULES, maxActionBytes: 2 ** 22 }

@@ -257,29 +257,28 @@ describe("a document's history after a release", () => {
 })
 
 for (const library of ['redux', 'zustand'])
-  for (const merge of [false, true])
-    it(`a ${library} store with \`sync\` and merge: ${merge} keeps its history`, async (t) => {
-      const { server, deploy } = await openRoom(t)
-      const release = async (initial, given) => {
-        const options = { sync: Object.keys(initial), merge, ...given }
-        await deploy(redux.sharedOptions(options))
-        const store = openStore(t, library, initial, { ...options, channel: channelOf(server) })
-        await store.node.ready
-        return store
-      }
-      const first = await release({ notes: [] })
-      for (const id of 'ab') {
-        edit(first, ({ notes }) => notes.push(card(id)))
-        await settle(first)
-      }
-      const history = await openHistory(
-        (await release(v3.initial, { version: 3, migrate: v3.migrate })).node,
-      )
-      assert.deepEqual((await shown(history, (state) => state)).slice(-2), [
-        { cards: [card('a', 'a!')] },
-        { cards: [card('a', 'a!'), card('b', 'b!')] },
-      ])
-    })
+  it(`a ${library} store with \`sync\` keeps its history`, async (t) => {
+    const { server, deploy } = await openRoom(t)
+    const release = async (initial, given) => {
+      const options = { sync: Object.keys(initial), ...given }
+      await deploy(redux.sharedOptions(options))
+      const store = openStore(t, library, initial, { ...options, channel: channelOf(server) })
+      await store.node.ready
+      return store
+    }
+    const first = await release({ notes: [] })
+    for (const id of 'ab') {
+      edit(first, ({ notes }) => notes.push(card(id)))
+      await settle(first)
+    }
+    const history = await openHistory(
+      (await release(v3.initial, { version: 3, migrate: v3.migrate })).node,
+    )
+    assert.deepEqual((await shown(history, (state) => state)).slice(-2), [
+      { cards: [card('a', 'a!')] },
+      { cards: [card('a', 'a!'), card('b', 'b!')] },
+    ])
+  })
 
 it("an older reducer's actions give way to the last saved state, which is marked", async (t) => {
   const server = await relay(t, ['--history', '7'])

@@ -20,7 +20,7 @@ const reducer = {
   reduce: (state = { cards: [] }, card) => (card ? { cards: [...state.cards, card] } : state),
 }
 
-const SYNC = { sync: ['cards'], merge: true }
+const SYNC = { sync: ['cards'] }
 
 const store = (library) => ({
   onServer: (release) => redux.sharedOptions({ ...SYNC, ...release }),

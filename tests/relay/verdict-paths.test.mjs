@@ -127,27 +127,25 @@ it('a malformed change is rejected as usual, and its paths are lists of strings'
   }
 })
 
-for (const merge of [true, undefined]) {
-  it(`a store's paths start at its state, ${merge ? 'with' : 'without'} \`merge\``, async (t) => {
-    const options = { sync: ['board.cards'], merge }
-    const state = { board: { cards: [card('a')] } }
-    const { server, after } = await watch(t, { ...redux.sharedOptions(options), seed: () => state })
-    const { legacy_createStore: createStore } = await import('redux')
-    const channel = {
-      room: 'r',
-      url: `${server.site}/conflux`,
-      headers: { cookie: 'ann' },
-      WebSocket,
-    }
-    const store = createStore(
-      (current = { board: { cards: [] } }, { cards }) => (cards ? { board: { cards } } : current),
-      redux.confluxEnhancer(conflux, { ...options, channel }),
-    )
-    t.after(() => store.node.close())
-    await eventually(() => store.getState().board.cards.length === 1)
-    const { paths } = await after(() =>
-      store.dispatch({ type: 'edit', cards: [{ id: 'a', text: 'x' }] }),
-    )
-    assert.deepEqual(paths, [['board', 'cards', 'a', 'text']])
-  })
-}
+it("a store's paths start at its state", async (t) => {
+  const options = { sync: ['board.cards'] }
+  const state = { board: { cards: [card('a')] } }
+  const { server, after } = await watch(t, { ...redux.sharedOptions(options), seed: () => state })
+  const { legacy_createStore: createStore } = await import('redux')
+  const channel = {
+    room: 'r',
+    url: `${server.site}/conflux`,
+    headers: { cookie: 'ann' },
+    WebSocket,
+  }
+  const store = createStore(
+    (current = { board: { cards: [] } }, { cards }) => (cards ? { board: { cards } } : current),
+    redux.confluxEnhancer(conflux, { ...options, channel }),
+  )
+  t.after(() => store.node.close())
+  await eventually(() => store.getState().board.cards.length === 1)
+  const { paths } = await after(() =>
+    store.dispatch({ type: 'edit', cards: [{ id: 'a', text: 'x' }] }),
+  )
+  assert.deepEqual(paths, [['board', 'cards', 'a', 'text']])
+})

@@ -92,7 +92,7 @@ createServer(options)
 
 createServer({ ...sharedOptions({ sync: ['notes'] }), authorize: () => null })
 const storeOptions = {
-  ...sharedOptions<{ cards: string[] }>({ sync: ['cards'], merge: true }),
+  ...sharedOptions<{ cards: string[] }>({ sync: ['cards'] }),
   authorize: () => null,
 } satisfies ServerOptions
 createServer(storeOptions)

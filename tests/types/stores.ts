@@ -122,6 +122,8 @@ synced.undo?.redo()
 synced.gesture()()
 // @ts-expect-error: there is no such kind
 confluxEnhancer(conflux, { sync: ['cart'], merge: { cart: { kind: 'slots' } }, ...where })
+// @ts-expect-error `sync` always merges
+confluxEnhancer(conflux, { sync: ['cart'], merge: false, ...where })
 const useList = create<{ list: string[]; fetch(): void }>()(
   shared((set, _get, { load }) => ({ list: [], fetch: () => load(() => set({ list: ['a'] })) }), {
     conflux,

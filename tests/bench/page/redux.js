@@ -39,7 +39,6 @@ export const start = async (way, name) => {
   const parts = {
     conflux: { shared: { jobs: jobs.reducer, log: log.reducer } },
     changes: { sync: ['jobs', 'log', 'rows'] },
-    merge: { sync: ['jobs', 'log', 'rows'], merge: true },
   }[way]
   const options = { ...parts, cluster: name, channel: { name: 'broadcast' } }
   store = configureStore({

@@ -8,7 +8,6 @@ export const useBoard = create<{ cards: string[] }>()(
   shared(() => ({ cards: [] as string[] }), {
     conflux,
     sync: ['cards'],
-    merge: true,
     channel: { room: 'board' },
   }),
 )

@@ -55,9 +55,9 @@ export declare function confluxEnhancer<Shared = any, Auto extends boolean = tru
 
 /**
  * Turns the sharing options of a Redux or Zustand store into options for your server:
- * `createServer({ ...sharedOptions({ sync, merge: true, validate }), authorize })`. They also work
+ * `createServer({ ...sharedOptions({ sync, validate }), authorize })`. They also work
  * for `serveRooms`. With `channel`, they are the options of a node without a store, such as a
- * trusted judge: `conflux(sharedOptions({ sync, merge: true, validate, channel }))`.
+ * trusted judge: `conflux(sharedOptions({ sync, validate, channel }))`.
  */
 export declare function sharedOptions<Shared = any>(
   options: Omit<SharedOptions<Shared>, 'channel'> & {

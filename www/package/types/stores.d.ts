@@ -36,8 +36,8 @@ export interface Unshared<Shared> {
 }
 
 /**
- * `invert` for `createUndo`, which reverses changes to `sync` paths. With `merge`, it reverts what
- * nobody else has changed since. Without it, it is rejected if they have changed any of it.
+ * `invert` for `createUndo`, which reverses changes to `sync` paths. It reverts what nobody else
+ * has changed since.
  */
 export type InvertSync = (action: SharedAction, before: any) => Inverse<StoreMethods> | null
 
@@ -73,8 +73,9 @@ export type MergeRule =
 /** Options for both Redux and Zustand. */
 export interface SharingOptions<Shared> {
   /**
-   * The paths whose changes are shared, such as `'notes.items'`. Always set `merge` as well: `sync`
-   * without `merge` still works, but is deprecated. Changing this list needs a higher `version`.
+   * The paths whose changes are shared, such as `'notes.items'`. Lists merge item by item, edits
+   * follow items that move between lists, and all dispatches of a synchronous handler are one change.
+   * Changing this list needs a higher `version`.
    */
   sync?: readonly string[]
   /**
@@ -84,13 +85,10 @@ export interface SharingOptions<Shared> {
    */
   local?: readonly string[] | Readonly<Record<string, unknown>>
   /**
-   * Set this to `true` whenever you use `sync`. Lists then merge item by item, edits follow items
-   * that move between lists, and all dispatches of a synchronous handler are one change.
-   *
-   * Pass an object instead to add rules for paths: `{ 'tracks.*.steps': { kind: 'positional' } }`.
-   * Setting or changing this option in an existing app needs a higher `version`.
+   * Rules for how the values in `sync` paths merge: `{ 'tracks.*.steps': { kind: 'positional' } }`.
+   * `true` is the same as no rules. Changing the rules needs a higher `version`.
    */
-  merge?: boolean | Readonly<Record<string, MergeRule>>
+  merge?: true | Readonly<Record<string, MergeRule>>
   /**
    * Recomputes local state, such as a copy or an index of shared data. It runs after remote
    * changes, rollbacks and loads, before subscribers. Return the top-level keys that change.
@@ -141,7 +139,7 @@ export interface Controls<Shared, Changes, Auto extends boolean = true> {
   readonly undo: Undo<StoreMethods> | undefined
   /**
    * Starts a gesture, such as a drag, and returns the function that ends it. Its changes are one
-   * undo step, and with `merge`, those that have not been sent yet are folded into one.
+   * undo step, and those that have not been sent yet are folded into one.
    */
   gesture(): () => void
   /**

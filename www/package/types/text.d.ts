@@ -110,7 +110,7 @@ export interface TextFieldOptions<State, M extends Methods, K extends keyof M & 
  */
 export type TextPath = string | readonly (string | number | { key: string | number })[]
 
-/** A document, or a Redux or Zustand store with `merge`. */
+/** A document, or a Redux or Zustand store with `sync`. */
 export interface TextStore {
   getState(): unknown
   subscribe(listener: () => void): () => void

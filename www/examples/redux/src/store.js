@@ -20,7 +20,6 @@ export const store = configureStore({
     defaults().concat(
       confluxEnhancer(conflux, {
         sync: ['todos', 'notes'],
-        merge: true,
         cluster: 'to-do',
         channel: { name: 'broadcast' },
       }),

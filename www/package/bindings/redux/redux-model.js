@@ -5,6 +5,7 @@ import { invalid } from '../../common/options.js'
 import { partsOf, rulesOf } from '../../sync/data/parts.js'
 import { META, encode, isPlain } from '../../sync/data/values.js'
 import { nodeOptions } from '../../sync/node/node-options.js'
+import { convertChange } from '../../sync/node/old-patches.js'
 import { FrozenSlices } from './frozen-slices.js'
 import { SharedReducer } from './shared-reducer.js'
 
@@ -79,7 +80,7 @@ export const split = ({
     throw invalid('`shared` must be an object of reducers, or `sync` an array of paths')
   }
   const keys = Object.keys(shared)
-  const rules = rulesOf(merge)
+  const rules = rulesOf(merge, sync)
   const parts = partsOf(keys, sync, local, rules)
   const isNamed = matcher('load` and `logout', [load ?? [], logout ?? []].flat())
   const reducer = new SharedReducer(shared, options)
@@ -120,6 +121,7 @@ export const split = ({
     accepts,
     missed,
     encode: encodeAction,
+    convertChange,
   }
   return [model, { ...options, allowImport: options.allowImport ?? load !== undefined }]
 }

@@ -9,6 +9,7 @@ import { bindStore } from '../../sync/connection/store-binding.js'
 import { partsOf, readParts, rulesOf, writeParts } from '../../sync/data/parts.js'
 import { isEqual } from '../../sync/data/scope.js'
 import { encode, getIn, isContainer, isPlain, pick } from '../../sync/data/values.js'
+import { convertChange } from '../../sync/node/old-patches.js'
 import { bypassingZundo, watchZundo } from './zundo.js'
 import {
   createWatchingDevtools,
@@ -84,7 +85,7 @@ export const shared =
   (creator, { conflux, sync, local, merge, keys = sync && [], derive, onRejected, ...options }) =>
   (set, get, api) => {
     if (!Array.isArray(keys)) throw invalid('`sync` or `keys` is required')
-    const rules = rulesOf(merge)
+    const rules = rulesOf(merge, sync)
     const parts = partsOf(keys, sync, local, rules)
     /**
      * The reducer of each operation.
@@ -275,7 +276,15 @@ export const shared =
       conflux,
       options,
       (rest) => [
-        { keys, parts, merge: rules, initial: pick(initial, keys), ...actions, encode },
+        {
+          keys,
+          parts,
+          merge: rules,
+          initial: pick(initial, keys),
+          ...actions,
+          encode,
+          convertChange,
+        },
         rest,
       ],
       {

@@ -16,7 +16,6 @@ import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { isEmpty, map, pick } from '../data/values.js'
 import { movedItemsIn } from '../merge/global-items.js'
-import { MergeWriter } from '../merge/merge-writer.js'
 import { provisionalOf, repairRoot } from '../node/judge.js'
 import { decodeAction, nodeOptions } from '../node/node-options.js'
 import { Outbox } from './outbox.js'
@@ -195,8 +194,7 @@ export class Connection {
       defaults: this.#host.defaults,
       predict: writer.predict,
       flush,
-      texts:
-        writer instanceof MergeWriter ? new TextAccess(this.model, writer, forFields) : undefined,
+      texts: this.model.merge && new TextAccess(this.model, writer, forFields),
       /** @type {ChangeMigrator} */
       changeMigrator: (model, migrate, reduce) =>
         changeMigrator(model, migrate, reduce, this.unsaved),
@@ -231,7 +229,7 @@ export class Connection {
       this.#reject(isMethod ? { method: name, args } : decodeAction(action), error)
     })
     this.#session = { node, undo: history, scheduler, options, logouts: jobs().logouts }
-    this.undo = history && this.model.merge ? this.#flushing(history) : history
+    this.undo = history && this.#flushing(history)
     // A document loads single keys: see document-load.js.
     if (!this.model.root) this.#unshared.open(node, onUnshared)
     this.#outbox.open()
@@ -267,7 +265,7 @@ export class Connection {
   startFrom(state) {
     this.standIn = state
     this.#paths.first.choose('doc', state, undefined)
-    this.#paths.writer.show?.(withDefaults(state, this.model.defaults), {})
+    this.#paths.writer.show(withDefaults(state, this.model.defaults), {})
   }
 
   gesture() {
@@ -350,7 +348,7 @@ export class Connection {
     const shown = this.#host.read()
     const json = this.#converter.toJson(shown)
     const [values, state] = this.#offeredFor(json) ?? this.#compare(json)
-    if (state) this.#paths.writer.show?.(state, values)
+    if (state) this.#paths.writer.show(state, values)
     return this.#converter.fromJson(values, shown)
   }
 
@@ -383,7 +381,7 @@ export class Connection {
     const provisional = state && this.#provisional()
     const isChanged = !isIdentical(shown, values)
     if (isChanged) this.#explainDifference(shown, values)
-    else if (state) this.#paths.writer.show?.(state, shown)
+    else if (state) this.#paths.writer.show(state, shown)
     if (this.#hasState) {
       this.#onlyOwn = undefined
       for (const { first } of [this.#slices, this.#paths]) first.sendLoaded(false)
@@ -462,13 +460,10 @@ export class Connection {
   }
 
   /**
-   * Notes the store's initial values, which may be data from the user's storage. This needs
-   * `merge`: without it, a room does not record its first values, so defaults cannot be told from a
-   * user's data.
+   * Notes the store's initial values, which may be data from the user's storage.
    * @param {Slices} values
    */
   startsWith(values) {
-    if (!this.model.merge) return
     const json = this.#converter.toJson(values)
     for (const { name } of this.model.parts.filter(
       ({ name, isSynced }) => isSynced && name in json,
@@ -531,7 +526,7 @@ export class Connection {
     const before = map(readParts(parts, state), (value, name) =>
       this.#paths.first.choose(name, state, value),
     )
-    this.#paths.writer.show?.(state, before)
+    this.#paths.writer.show(state, before)
     const [values, dropped] = change(before)
     const after = { ...before, ...values }
     const sending = this.#paths.write({ before, after, label, isImport: true }, fits)
@@ -547,14 +542,13 @@ export class Connection {
    * @param {string | number} id
    */
   pathsOfMoved(id) {
-    const { draft } = /** @type {MergeWriter} */ (this.#paths.writer)
+    const { draft } = this.#paths.writer
     const paths = movedItemsIn(draft.root('doc')).map((item) => idPathOf(item).slice(1))
     return paths.filter((path) => `${path.at(-1)}` === `${id}`)
   }
 
   get #fields() {
-    const { writer } = this.#paths
-    return writer instanceof MergeWriter ? writer.fields : undefined
+    return this.#paths.writer.fields
   }
 
   get #committed() {

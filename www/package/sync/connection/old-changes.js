@@ -10,14 +10,13 @@ import { isEqual, toShared } from '../data/scope.js'
 import { META, getIn, isContainer, isPlain, pick, setIn } from '../data/values.js'
 import { Draft } from '../merge/draft.js'
 import { isGlobal, keySource } from '../merge/identity.js'
-import { adopt, applyEdits, editsTo } from '../merge/merge-state.js'
+import { adopt, applyEdits } from '../merge/merge-state.js'
 import { MergeWriter, neededDefaults } from '../merge/merge-writer.js'
 import { valuesAfter } from '../merge/migrated-edit.js'
 import { MigrationRuns } from '../merge/migration-runs.js'
 import { splitRuns } from '../merge/runs.js'
 import { applySteps, textEditsIn } from '../merge/text-edits.js'
 import { applyChange } from '../patches/patch-change.js'
-import { PatchWriter } from '../patches/patch-writer.js'
 import { replacement } from '../patches/patch.js'
 import { inverseOf, tryChange } from './try-change.js'
 
@@ -121,7 +120,7 @@ class Conversion {
   #firstRuns
   /** The migrated state before any change. */
   #migrated
-  /** The migrated state with the converted changes so far. It has keys even without `merge`. */
+  /** The migrated state with the converted changes so far. */
   #state
   /**
    * By a change's `id`: the edits that undo it in the old state, and in the migrated one.
@@ -158,7 +157,7 @@ class Conversion {
     this.#parts = synced.filter(({ name }) => name in first)
     const slices = writeParts(this.#parts, {}, first)
     // Without the first values, because the room has not migrated those, and derives their keys anew.
-    const old = model.merge && setIn(stored, [META, 'unused'], [])
+    const old = setIn(stored, [META, 'unused'], [])
     const [, merge] = adopt(slices, this.#parts, model.merge ?? {}, old)
     this.#state = this.#migrated = { ...slices, [META]: { merge, unused: [] } }
   }
@@ -244,14 +243,13 @@ class Conversion {
     // than this browser's copy, the same id may name a different item there.
     const isBlind = ids.some((id) => derivedIds.has(id))
     const freshness = isBlind ? 'early' : freshnessOf(change, original)
-    const fields = this.#write(values, freshness, original)
-    const applied = fields.edits ?? editsTo(this.#state, parts, values, Math.random())
+    const edits = this.#write(values, freshness, original)
     const kept = pick(
       change,
       ['label', 'id', 'reverts'].filter((key) => key in change),
     )
-    const [before, state] = [this.#state, applyEdits(this.#state, applied)]
-    return { change: { type: CHANGE, ...kept, ...fields }, edits: fields.edits, before, state }
+    const [before, state] = [this.#state, applyEdits(this.#state, edits)]
+    return { change: { type: CHANGE, ...kept, edits }, edits, before, state }
   }
 
   /**
@@ -260,18 +258,15 @@ class Conversion {
    */
   #tryUnchanged(change) {
     // A patch does not update the stored item keys, which later changes need.
-    if (!change.edits || !this.#model.merge) return undefined
-    return tryChange(this.#state, change)
+    return change.edits ? tryChange(this.#state, change) : undefined
   }
 
-  /** @type {(after: Slices, freshness: Freshness, original: Edit[]) => { edits?: Edit[] }} */
+  /** @type {(after: Slices, freshness: Freshness, original: Edit[]) => Edit[]} */
   #write(after, freshness, original) {
-    const [parts, { merge }] = [this.#parts, this.#model]
+    const [parts, { merge = {} }] = [this.#parts, this.#model]
     const dispatch = { before: readParts(parts, this.#state), after, label: '' }
     const context = { freshness, committed: this.#migrated, isConnected: false }
     const options = { ...context, unwritten: [], isGesture: false }
-    if (!merge) return Object(new PatchWriter(() => {}).write(parts, dispatch, options)?.fields)
-
     const writer = new MergeWriter({ parts, merge, defaults: [] }, () => {}, reuseKeys(original))
     writer.show(this.#state, dispatch.before)
     const written = /** @type {Written} */ (writer.write(parts, dispatch, options))
@@ -279,7 +274,7 @@ class Conversion {
     // If `migrate` numbers the items, another page's new item may have the same id, so each `add`
     // is guarded. `bases` is left out, so that the judge reports every edit whose item it does not
     // find.
-    return { edits: edits.map((edit) => (edit.op === 'add' ? { ...edit, isGuarded: true } : edit)) }
+    return edits.map((edit) => (edit.op === 'add' ? { ...edit, isGuarded: true } : edit))
   }
 
   /**

@@ -10,13 +10,12 @@ import { META, getIn, isContainer } from '../data/values.js'
 import { MAX_BETWEEN } from '../merge/compare.js'
 import { fingerprint } from '../merge/identity.js'
 import { MergeWriter } from '../merge/merge-writer.js'
-import { PatchWriter } from '../patches/patch-writer.js'
 import { replacement } from '../patches/patch.js'
 import { FirstValues } from './first-values.js'
 import { Gesture, watchForDrags } from './gestures.js'
 import { reconcile } from './reconcile.js'
 
-/** @import { Dispatch, Dropped, Fits, WriteContext, Writer, Written } from '../data/change.js' */
+/** @import { Dispatch, Dropped, Fits, WriteContext, Written } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Model } from '../node/node-options.js' */
@@ -82,9 +81,7 @@ export class SyncedPaths {
   #parts
   #outbox
   #page
-  #isMerging
   #sendsFirstValues
-  /** @type {Writer} */
   writer
   /**
    * For each path, the caches of reconcile.js, and the node's value at the last comparison.
@@ -92,7 +89,7 @@ export class SyncedPaths {
    */
   #compared = Object.create(null)
   /**
-   * With `merge`: the dispatches of the running handler, and the shared actions that follow them.
+   * The dispatches of the running handler, and the shared actions that follow them.
    * @type {{ dispatches: Dispatch[], later: (() => void)[] } | undefined}
    */
   #batch
@@ -124,9 +121,8 @@ export class SyncedPaths {
     this.#parts = model.parts.filter(({ isSynced }) => isSynced)
     this.#outbox = outbox
     this.#page = page
-    this.#isMerging = model.merge !== undefined
     this.#sendsFirstValues = !model.defaults
-    this.writer = this.#isMerging ? new MergeWriter(model, page.warn) : new PatchWriter(page.warn)
+    this.writer = new MergeWriter(model, page.warn)
     this.#watchForDrags = isDevelopment() ? watchForDrags(page.warn) : undefined
   }
 
@@ -153,19 +149,18 @@ export class SyncedPaths {
       rechecks: 0,
       isOrdered,
       freezes: isContainer(shown) && Object.isFrozen(shown),
-      counterparts: () => (counterparts ??= state && this.writer.counterparts?.(state, part)),
+      counterparts: () => (counterparts ??= state && this.writer.counterparts(state, part)),
     }
     return reconcile(shown, wanted, scope, pass, previous)
   }
 
   /**
-   * Sends what the store has just changed. With `merge`, it waits for the end of the handler.
+   * Sends what the store has just changed, at the end of the handler.
    * @param {Dispatch} dispatch
    */
   edit(dispatch) {
     const { before, after } = dispatch
     if (this.#partsOf(dispatch).every(({ name }) => Object.is(before[name], after[name]))) return
-    if (!this.#isMerging) return void this.write(dispatch)
     const last = this.#batch?.dispatches.at(-1)
     // If a slice was injected since the last dispatch, the two have different parts, and cannot be
     // sent as one change.
@@ -181,7 +176,7 @@ export class SyncedPaths {
 
   /** Only a document has this. */
   get unsaved() {
-    return this.writer instanceof MergeWriter ? this.writer.unsaved : undefined
+    return this.writer.unsaved
   }
 
   get hasUnsent() {
@@ -338,7 +333,7 @@ export class SyncedPaths {
   #send(label, written, maxBytes) {
     const pending = this.#pendingOf(label, written)
     const gesture = this.#gesture ?? this.#typingIn(written.typing)
-    if (!gesture || !this.#isMerging) {
+    if (!gesture) {
       this.#watchForDrags?.(pending.change)
       return this.#perform(pending)
     }
@@ -410,11 +405,9 @@ export class SyncedPaths {
       queueMicrotask(() => this.#page.reject({ ...change, dropped: undefined }, error))
     }
     if (!change.dropped) return
-    /** @type {Dropped[]} */
-    const lost =
-      this.writer.recover?.(change, (again) =>
-        this.#perform(this.#pendingOf(change.label, again)),
-      ) ?? change.dropped
+    const lost = this.writer.recover(change, (again) =>
+      this.#perform(this.#pendingOf(change.label, again)),
+    )
     this.report(change, lost)
   }
 

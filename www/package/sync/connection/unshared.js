@@ -227,7 +227,7 @@ export class UnsharedData {
     const { name, path } = part
     const { merge } = state[META]
     if (!isWritten(state, name)) return false
-    if (merge && isOrigin(merge, name, copy.values[name])) return true
+    if (isOrigin(merge, name, copy.values[name])) return true
     return this.#union(part, getIn(state, path), copy).isContained
   }
 
@@ -256,8 +256,7 @@ export class UnsharedData {
     // Leave known defaults out of the copy, or `add()` would bring back example data that users
     // have deleted.
     const { merge } = committed[META]
-    for (const name of initial)
-      if (merge && isOrigin(merge, name, values[name])) delete values[name]
+    for (const name of initial) if (isOrigin(merge, name, values[name])) delete values[name]
     const parts = this.#partsOf(values)
     const isShared = [committed, this.#firstState ?? committed].some((state) =>
       parts.every((part) => this.#isShared(part, { values, initial }, state)),

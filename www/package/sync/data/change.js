@@ -1,7 +1,6 @@
-// What the two formats of a change have in common: edits (merge/) and patches (patches/).
+// A change to `sync` paths, and what a page makes it from.
 
 /** @import { FieldInput } from '../../addons/text/field-input.js' */
-/** @import { Part } from './parts.js' */
 /** @import { Action, Slices } from './values.js' */
 /**
  * @typedef {object} Written
@@ -25,18 +24,6 @@
  * @typedef {WriteContext & { unwritten: string[], isGesture: boolean, fits?: Fits }} WriteOptions
  */
 /** @typedef {(edits: unknown[]) => boolean} Fits Whether edits are small enough for one change. */
-/**
- * @typedef {object} Writer Creates changes in one of the two formats.
- * @property {(parts: Part[], dispatch: Dispatch, options: WriteOptions) => Written | undefined} write
- *   Returns nothing if `fits` refuses the edits. May throw.
- * @property {(state: Slices, shown: Slices) => void} [show] Tells the writer that the store now
- *   shows this state of the node.
- * @property {(state: Slices, part: Part) => Map<unknown, unknown>} [counterparts] See reconcile.js.
- * @property {(change: any, state: Slices) => any} [predict] Predicts the judge's result for one of
- *   this page's pending changes.
- * @property {(change: Action, send: (again: Written) => void) => Dropped[]} [recover] Sends the
- *   dropped parts again where that is possible, and returns the rest.
- */
 /**
  * @typedef {object} Dispatch
  * @property {Slices} before The store's parts before the dispatch.

@@ -34,14 +34,18 @@ const isRule = (rule) => {
 }
 
 /**
- * The rules of the option `merge`, or `undefined` if it is off.
- * @type {(merge: unknown) => Rules | undefined}
+ * The rules of the option `merge`. A store without that option and without `sync` paths has none,
+ * and so its state has no bookkeeping for them.
+ * @type {(merge: unknown, sync?: readonly string[]) => Rules | undefined}
  */
-export const rulesOf = (merge = false) => {
-  if (typeof merge === 'boolean') return merge ? {} : undefined
+export const rulesOf = (merge, sync) => {
+  if (merge === undefined) return sync?.length ? {} : undefined
+  if (merge === true) return {}
+  if (merge === false)
+    throw invalid('`merge` cannot be false: remove it, and increase `version` if you use `sync`')
   if (isPlain(merge) && Object.values(merge).every(isRule)) return merge
   throw invalid(
-    `\`merge\` must be true, or an object with a rule for each path, and is ${JSON.stringify(merge)}. A rule is the name of an id, \`false\`, or \`{ kind }\` with one of ${KINDS.join(', ')}`,
+    `\`merge\` must be an object with a rule for each path, and is ${JSON.stringify(merge)}. A rule is the name of an id, \`false\`, or \`{ kind }\` with one of ${KINDS.join(', ')}`,
   )
 }
 

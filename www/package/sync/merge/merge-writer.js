@@ -1,5 +1,5 @@
-// Makes a page's changes with the option `merge`. It keeps the keys of the items that the store
-// shows, because the store's state has none.
+// Makes a page's changes. It keeps the keys of the items that the store shows, because the store's
+// state has none.
 import { isDevelopment } from '../../common/development.js'
 import { jsonBytes } from '../data/change.js'
 import { withDefaults } from '../data/defaults.js'
@@ -23,7 +23,7 @@ import { hasTexts } from './text-history.js'
 import { editOfText, foldedEdit, withTextEdits } from './text-writer.js'
 import { UnsavedWork } from './unsaved-work.js'
 
-/** @import { Dropped, Freshness, WriteContext, Writer, Written } from '../data/change.js' */
+/** @import { Dispatch, Dropped, Freshness, WriteContext, WriteOptions, Written } from '../data/change.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Rules, Scope } from '../data/scope.js' */
@@ -97,7 +97,6 @@ const dependsOnPrediction = (edits, { committed, prediction }, defaults) => {
   return predicted.some((isFound, i) => isFound && !real[i])
 }
 
-/** @implements {Writer} */
 export class MergeWriter {
   #model
   #parts
@@ -164,8 +163,12 @@ export class MergeWriter {
     return this.#draft
   }
 
-  /** @type {(state: Slices, shown: Slices) => void} */
+  /**
+   * Notes that the store now shows this state of the node.
+   * @type {(state: Slices, shown: Slices) => void}
+   */
   show(state, shown) {
+    if (!this.#model.merge) return
     this.fields?.noteUpdate(this.#draft)
     this.#newest = this.#predicted
     this.#draft = new Draft(state, this.#parts)
@@ -232,7 +235,10 @@ export class MergeWriter {
     return compareParts(parts, before, after, context)
   }
 
-  /** @type {Writer['write']} */
+  /**
+   * Returns nothing if `fits` refuses the edits. May throw.
+   * @type {(parts: Part[], dispatch: Dispatch, options: WriteOptions) => Written | undefined}
+   */
   write(parts, dispatch, { unwritten, fits, isGesture, ...context }) {
     const { before, after, between, isImport, forms, input } = dispatch
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
@@ -370,7 +376,10 @@ export class MergeWriter {
     return judged
   }
 
-  /** @type {(change: Action, send: (again: Written) => void) => Dropped[]} */
+  /**
+   * Sends the dropped parts again where that is possible, and returns the rest.
+   * @type {(change: Action, send: (again: Written) => void) => Dropped[]}
+   */
   recover({ dropped }, send) {
     /** @type {(entry: Dropped) => Dropped[]} */
     const unlessRecovered = (entry) => {

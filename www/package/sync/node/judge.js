@@ -7,14 +7,12 @@ import { IMPORT, META, clone, decode, isPlain, pick, setIn } from '../data/value
 import { judgeEdits } from '../merge/merge-judge.js'
 import { applyEdits } from '../merge/merge-state.js'
 import { applyChange, checkChange, pathsBetween } from '../patches/patch-change.js'
-import { fitChange } from '../patches/patch-fit.js'
-import { convertChange } from './old-patches.js'
 import { RealInverses } from './real-inverses.js'
 
 /** @import { AnyNode, Judge } from '../../api/context.js' */
 /** @import { SharingOptions } from '../../types/stores.js' */
-/** @import { Writer } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
+/** @import { MergeWriter } from '../merge/merge-writer.js' */
 /** @import { Edit } from '../merge/operations.js' */
 /** @import { Model } from './node-options.js' */
 /**
@@ -88,19 +86,12 @@ const judgeLoad = ({ parts, root }, action, state) => {
     : undefined
 }
 
-/** @type {(model: Model, action: Action, state: Slices) => Judged} */
-const judgePatches = ({ parts }, action, state) => {
-  const change = fitChange(action, state, parts)
-  const after = () => applyChange(state, change, state[META].unused)
-  return { change, names: Object.keys(change.changes), after }
-}
-
 /**
  * @param {Model} model
  * @param {Pick<SharingOptions<Slices>, 'validate' | 'allowImport'> & {
  *   hasMigrate: boolean,
  *   plain: (state: Slices) => Slices,
- *   predict?: Writer['predict'],
+ *   predict?: MergeWriter['predict'],
  * }} options
  */
 export const createJudge = (model, { validate, allowImport, hasMigrate, plain, predict }) => {
@@ -131,7 +122,8 @@ export const createJudge = (model, { validate, allowImport, hasMigrate, plain, p
   /** @type {(node: Judge, action: any, state: Slices, repair: Edit[]) => Judged} */
   const judgeMerge = (node, action, state, repair) => {
     const old =
-      action.edits === undefined && convertChange(action, state, model.parts, node.performId)
+      action.edits === undefined &&
+      model.convertChange?.(action, state, model.parts, node.performId)
     const judge = (node.optimistic && predict) || judgeEdits
     const [change, draft] = judge(old || action, state, model.parts, {
       isDocument: Boolean(model.root),
@@ -151,11 +143,9 @@ export const createJudge = (model, { validate, allowImport, hasMigrate, plain, p
     const validates = validate && !node.optimistic
     const current = validates ? node.getProvisionalState() : provisionalOf(node)
     const [state, repair] = repairRoot(model, current)
-    let judged
-    if (action.isLoad) judged = judgeLoad(model, action, state)
-    else if (model.merge)
-      judged = judgeMerge(node, model.guard?.admit(action) ?? action, state, repair)
-    else judged = judgePatches(model, action, state)
+    const judged = action.isLoad
+      ? judgeLoad(model, action, state)
+      : judgeMerge(node, model.guard?.admit(action) ?? action, state, repair)
     if (judged) model.guard?.check(state, judged.after)
     if (!judged || !validates) return judged?.change
 
@@ -175,7 +165,9 @@ export const createJudge = (model, { validate, allowImport, hasMigrate, plain, p
    */
   return function dispatch(action) {
     if (action?.type !== CHANGE) return judgeAction(this, action)
-    if (this.optimistic || !model.merge) return judgeChange(this, action)
+    if (!model.merge)
+      return fail('REJECTED', `${action.label} changes a path that is not in \`sync\``)
+    if (this.optimistic) return judgeChange(this, action)
     const where = { room: this.room, state: provisionalOf(this) }
     return inverses.judge(action, where, (change) => judgeChange(this, change))
   }

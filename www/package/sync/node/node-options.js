@@ -1,10 +1,9 @@
 // The options of a node whose state is the shared parts of a store.
 //
 // The state has its bookkeeping under `META`:
-// - `keys` and `sync`: the slices and paths that this version of the app shares. `sync` is absent
-//   if it is empty.
-// - `merge`: the bookkeeping of the option `merge` (merge/draft.js). It replaces `sync`, so
-//   releases without that option refuse the state.
+// - `keys`: the slices that this version of the app shares by actions.
+// - `merge`: the paths of `sync`, and their bookkeeping (merge/draft.js). A state whose changes
+//   were patches has a list `sync` instead, and needs a migration.
 // - `unused`: the slices and paths that nobody has written yet. Only these can be loaded or
 //   imported. Such a path has no value.
 // - `missed`: old actions that a migration could not reduce, because their slice is no longer
@@ -22,21 +21,21 @@ import { adopt, applyEdits, undoOf, withBases, withOrigins } from '../merge/merg
 import { textEditsIn } from '../merge/text-edits.js'
 import { TextUndo } from '../merge/text-undo.js'
 import { withoutNeighbors } from '../merge/undo-places.js'
-import { applyChange, invertChange } from '../patches/patch-change.js'
+import { applyChange } from '../patches/patch-change.js'
 import { createJudge } from './judge.js'
 
 /** @import { Inverter } from '../../common/builtin.js' */
 /** @import { Options } from '../../types/index.js' */
 /** @import { NodeOptions, SharingOptions } from '../../types/stores.js' */
-/** @import { Writer } from '../data/change.js' */
 /** @import { Rules } from '../data/scope.js' */
 /** @import { Action, Slices } from '../data/values.js' */
+/** @import { MergeWriter } from '../merge/merge-writer.js' */
 /**
  * @typedef {object} Model
  * @property {string[]} keys The slices that are shared by actions.
  * @property {import('../data/parts.js').Part[]} parts Those slices, and the paths that are shared
  *   by changes.
- * @property {Rules} [merge] The rules of the option `merge`, if it is on.
+ * @property {Rules} [merge] The rules of the option `merge`: see `rulesOf`.
  * @property {Slices} initial The first value of each slice.
  * @property {(slices: Slices, action: Action) => Slices} reduce Returns the slices that may have
  *   changed.
@@ -50,6 +49,8 @@ import { createJudge } from './judge.js'
  * @property {(state: Slices, action: Action, encoded: Action) => Action[]} [missed] The value of
  *   `missed` after an action.
  * @property {(action: Action) => Action} encode Prepares an action for JSON.
+ * @property {typeof import('./old-patches.js').convertChange} [convertChange] Only a store has it,
+ *   because documents have never written patches.
  * @property {import('../data/defaults.js').Defaults} [defaults] A document's defaults, which the
  *   page shows in place of missing values. A page with defaults sends no first values
  *   (first-values.js).
@@ -98,8 +99,7 @@ export const reduceChange = (state, change) => {
 
 /** @type {(action: any, before: Slices) => Inverse | null} */
 const invert = (action, before) => {
-  if (action?.type !== CHANGE || action.isLoad) return null
-  const inverse = action.edits ? undoOf(action, before) : invertChange(action, before)
+  const inverse = hasEdits(action) && undoOf(action, before)
   return inverse ? ['dispatch', [inverse]] : null
 }
 
@@ -135,7 +135,7 @@ export const invertSync = /* @__PURE__ */ withTraits(/* @__PURE__ */ withoutCopy
  * @param {{
  *   defaults?: () => Slices,
  *   constants?: Slices,
- *   predict?: Writer['predict'],
+ *   predict?: MergeWriter['predict'],
  *   flush?: () => void,
  *   texts?: unknown,
  *   ready?: () => Promise<void>,
@@ -151,7 +151,6 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
   const { root } = model
   const keys = [...model.keys].sort()
   const synced = model.parts.filter(({ isSynced }) => isSynced)
-  const sync = model.merge ? [] : synced.map(({ name }) => name).sort()
   const converter = new Converter(synced)
   const ofServer = converter.toJson(readParts(synced, page.constants))
   const constants = Object.fromEntries(
@@ -162,7 +161,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
   /** @type {(state: Slices, unused: string[], missed: Action[], merge?: object) => Slices} */
   const withMeta = (state, unused, missed, merge = state[META]?.merge) => ({
     ...state,
-    [META]: { keys, ...(sync.length > 0 && { sync }), ...(merge && { merge }), unused, missed },
+    [META]: { keys, ...(merge && { merge }), unused, missed },
   })
 
   /** @type {(state: Slices, encoded: any) => Slices} */
@@ -295,10 +294,14 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       // replay the log to a different state, which could then spread to the whole cluster.
       /** @param {Slices} state */
       load(state) {
-        const { keys: storedKeys, sync: storedSync, merge } = state[META] ?? {}
+        const { keys: storedKeys, sync: patched, merge } = state[META] ?? {}
+        if (patched)
+          throw new Error(
+            'the data of `sync` has the format of an earlier Conflux release: increase `version` to convert it',
+          )
         for (const [what, stored = [], mine] of [
           ['shared keys', storedKeys, keys],
-          ['synced paths', merge?.paths ?? storedSync, synced.map(({ name }) => name).sort()],
+          ['synced paths', merge?.paths, synced.map(({ name }) => name).sort()],
         ]) {
           if (`${stored}` !== `${mine}`)
             throw new Error(`the ${what} changed from [${stored}] to [${mine}]: raise \`version\``)

@@ -1,4 +1,4 @@
-// Converts a change that a page has stored before the app turned `merge` on.
+// Converts an unsent change that a store has saved as patches, before `sync` merged by edits.
 import { enter, idOf, scopeAt } from '../data/scope.js'
 import { META, getIn, isPlain, own, setIn } from '../data/values.js'
 import { editsTo } from '../merge/merge-state.js'
@@ -37,8 +37,8 @@ const mapLists = (value, patch, scope, change) => {
 }
 
 /**
- * A patch applies only to a list whose items all have unique ids. Pages with `merge` may have added
- * items without one, so each such item is wrapped in an object with a temporary id.
+ * A patch applies only to a list whose items all have unique ids. Edits may have added items without
+ * one, so each such item is wrapped in an object with a temporary id.
  * @type {(list: any[], scope: Scope) => any[]}
  */
 const wrapItems = (list, scope) => {

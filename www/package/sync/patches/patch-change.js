@@ -1,14 +1,14 @@
-// The actions that carry patches: the first value of a path, and changes without `merge`.
+// The actions that carry patches: the first value of a path, and the changes that were stored
+// before `sync` merged by edits.
 import { fail } from '../../common/errors.js'
-import { CHANGE, UNDO } from '../data/change.js'
-import { pathOf, scopeAt } from '../data/scope.js'
+import { CHANGE } from '../data/change.js'
+import { scopeAt } from '../data/scope.js'
 import { getIn, isPlain, setIn } from '../data/values.js'
 import { applyPatch, changedPaths, checkPatch, diff } from './patch.js'
 
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
-/** @import { Scope } from '../data/scope.js' */
-/** @import { Observer, Patch } from './patch.js' */
+/** @import { Patch } from './patch.js' */
 /**
  * @typedef {object} Change
  * @property {string} type Always `CHANGE`.
@@ -64,35 +64,13 @@ export const checkChange = ({ label, changes, isLoad, isEarly }, parts) => {
 }
 
 /**
- * The patches between two states of a node.
- * @type {(names: string[], from: unknown, to: unknown, observer?: Observer) => [Scope, Patch][]}
- */
-const patchesBetween = (names, from, to, observer) =>
-  names.flatMap((name) => {
-    const path = name.split('.')
-    const patch = diff(getIn(from, path), getIn(to, path), scopeAt(path), observer)
-    return patch ? [[scopeAt(path), patch]] : []
-  })
-
-/**
  * The paths that differ between two states. They are computed, because a page's change could claim
  * anything.
  * @type {(names: string[], before: unknown, after: unknown) => string[][]}
  */
 export const pathsBetween = (names, before, after) =>
-  patchesBetween(names, before, after).flatMap(([scope, patch]) =>
-    changedPaths(patch, pathOf(scope)),
-  )
-
-/**
- * The inverse of a change. It is rejected if somebody else has changed one of the values since.
- * @type {(change: Change, before: Record<string, any>) => Change | undefined}
- */
-export const invertChange = (change, before) => {
-  const after = applyChange(before, change, [])
-  const patches = patchesBetween(Object.keys(change.changes), after, before, { guards: () => true })
-  const changes = Object.fromEntries(
-    patches.map(([scope, patch]) => [pathOf(scope).join('.'), patch]),
-  )
-  return patches.length > 0 ? { type: CHANGE, label: UNDO, changes } : undefined
-}
+  names.flatMap((name) => {
+    const path = name.split('.')
+    const patch = diff(getIn(before, path), getIn(after, path), scopeAt(path))
+    return patch ? changedPaths(patch, path) : []
+  })

@@ -2,7 +2,7 @@
 // as dropped.
 //
 // `applyPatch` would skip such parts silently or apply them to another record, and it cannot
-// change: older releases reduce the same log.
+// change, because it replays stored logs.
 import { fail } from '../../common/errors.js'
 import { UNDO } from '../data/change.js'
 import { enter, isEqual, pathOf, scopeAt } from '../data/scope.js'
@@ -17,8 +17,7 @@ import { byId, checkPatch, diff } from './patch.js'
 /** @import { Patch } from './patch.js' */
 /**
  * @typedef {{ path: string[], id: Id, replacement?: Patch }} RecordChange An object outside arrays
- *   that had this id when the page changed it. `replacement` sets another record in its place. An
- *   older judge ignores this, and applies the patch by key.
+ *   that had this id when the page changed it. `replacement` sets another record in its place.
  */
 
 /**

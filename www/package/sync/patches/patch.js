@@ -2,9 +2,9 @@
 // changed meanwhile.
 //
 // Objects merge by key, and arrays whose items have unique ids by id. Any other value is replaced
-// whole. A patch for something that no longer exists does nothing. Patches are stored in the log,
-// so `applyPatch` must never change its results. With the option `merge`, pages send edits instead:
-// see merge/.
+// whole. A patch for something that no longer exists does nothing. Pages send only first values
+// as patches, and edits (merge/) after that. But older logs have patches for every change, so
+// `applyPatch` must never change its results.
 import { fail } from '../../common/errors.js'
 import { placesOf, reorder } from '../data/order.js'
 import {
@@ -33,13 +33,6 @@ import { isPlain, isSameKind, own } from '../data/values.js'
  *   expects?: unknown[],
  * }} Patch
  */
-/**
- * @typedef {object} Observer
- * @property {(before: unknown, after: unknown, scope: Scope) => boolean} [guards] Called for each
- *   value that is replaced whole. Returns whether its patch gets `expects`.
- * @property {(before: any, after: any, scope: Scope) => void} [changes] Called for each object that
- *   is changed by key, unless it is an item of an array.
- */
 
 /**
  * An array's items by id, or `undefined` unless every item has a unique id.
@@ -54,38 +47,23 @@ export const byId = (list, scope) => {
 
 /**
  * Returns `undefined` if nothing shared has changed.
- * @type {(before: any, after: any, scope: Scope, observer?: Observer) => Patch | undefined}
+ * @type {(before: any, after: any, scope: Scope) => Patch | undefined}
  */
-export const diff = (before, after, scope, observer) => {
+export const diff = (before, after, scope) => {
   if (before === after) return undefined
-  if (isPlain(before) && isPlain(after)) {
-    const patch = diffObjects(before, after, scope, observer)
-    if (patch) observer?.changes?.(before, after, scope)
-    return patch
-  }
+  if (isPlain(before) && isPlain(after)) return diffObjects(before, after, scope)
   const old = Array.isArray(after) && byId(before, scope)
   const items = old && byId(after, scope)
-  if (old && items) return diffLists(old, items, scope, observer)
-  if (isEqual(before, after, scope)) return undefined
-  const patch = replacement(after, scope)
-  return observer?.guards?.(before, after, scope)
-    ? { ...patch, expects: Object.values(replacement(before, scope)) }
-    : patch
+  if (old && items) return diffLists(old, items, scope)
+  return isEqual(before, after, scope) ? undefined : replacement(after, scope)
 }
 
 /** @type {(value: unknown, scope: Scope) => Patch} */
 export const replacement = (value, scope) =>
   value === undefined ? {} : { value: toShared(value, scope) }
 
-/**
- * @type {(
- *   before: Record<string, any>,
- *   after: Record<string, any>,
- *   scope: Scope,
- *   observer?: Observer,
- * ) => Patch | undefined}
- */
-const diffObjects = (before, after, scope, observer) => {
+/** @type {(before: Record<string, any>, after: Record<string, any>, scope: Scope) => Patch | undefined} */
+const diffObjects = (before, after, scope) => {
   const changed = Object.keys(after).filter((key) => after[key] !== before[key])
   const removed = Object.keys(before).filter((key) => !Object.hasOwn(after, key))
   /** @type {Record<string, Patch> | undefined} */
@@ -93,28 +71,20 @@ const diffObjects = (before, after, scope, observer) => {
   for (const key of [...changed, ...removed]) {
     const patch = isLocal(scope, key)
       ? undefined
-      : diff(own(before, key), own(after, key), enterShared(scope, key), observer)
+      : diff(own(before, key), own(after, key), enterShared(scope, key))
     if (patch) (fields ??= {})[key] = patch
   }
   return fields && { fields }
 }
 
-/**
- * @type {(
- *   before: Map<Id, any>,
- *   after: Map<Id, any>,
- *   scope: Scope,
- *   observer?: Observer,
- * ) => Patch | undefined}
- */
-const diffLists = (before, after, scope, observer) => {
+/** @type {(before: Map<Id, any>, after: Map<Id, any>, scope: Scope) => Patch | undefined} */
+const diffLists = (before, after, scope) => {
   const ids = [...after.keys()]
   /** @type {[Id, Patch][]} */
   const items = []
   for (const id of [...ids, ...[...before.keys()].filter((id) => !after.has(id))]) {
     const [old, item] = [before.get(id), after.get(id)]
-    const diffItem = isPlain(old) && isPlain(item) ? diffObjects : diff
-    const patch = old === item ? undefined : diffItem(old, item, enter(scope, id), observer)
+    const patch = old === item ? undefined : diff(old, item, enter(scope, id))
     if (patch) items.push([id, patch])
   }
   const places = placesOf([...before.keys()], ids)
