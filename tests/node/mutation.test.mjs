@@ -137,14 +137,18 @@ it('protects any number of values in development, and up to 10,000 in other buil
 })
 
 it('keeps a Zustand store writable and apart from its node', async (t) => {
+  const creator = (set, get, { operation }) => ({
+    items: [],
+    put: operation((_, items) => ({ items })),
+  })
   const [a, b] = members(2).map((member) =>
-    createStore(zustand.shared(() => ({ items: [] }), { conflux, keys: ['items'], ...member })),
+    createStore(zustand.shared(creator, { conflux, keys: ['items'], ...member })),
   )
   t.after(() => Promise.all([a, b].map((store) => store.conflux.node.close())))
   b.getState().items.push('into the initial state')
   await settle(a, b)
   assert.deepEqual(b.conflux.node.getState().items, [])
-  a.setState({ items: [{ tags: ['b', 'a'] }] })
+  a.getState().put([{ tags: ['b', 'a'] }])
   await settle(a, b)
   b.getState().items[0].tags.sort()
   assert.deepEqual(b.conflux.node.getState().items, [{ tags: ['b', 'a'] }])

@@ -248,7 +248,9 @@ it('a Zustand key keeps its data when it moves from `keys` to `sync`', async (t)
     return store
   }
   const old = await open({ keys: ['tags'] })
-  old.setState({ tags: ['old'] })
+  await old.conflux.node.perform('dispatch', [
+    { type: '@@conflux/set', payload: { tags: ['old'] } },
+  ])
   await old.conflux.disconnect()
   const store = await open({ sync: ['tags'], version: 2 })
   store.setState(({ tags }) => ({ tags: [...tags, 'new'] }))

@@ -45,6 +45,28 @@ it('zundo neither records nor reverts remote changes', async (t) => {
   assert.deepEqual([ann.get(), early.getState()], [{ tables }, { tables, zoom: 1 }])
 })
 
+it('zundo reverts local state, and leaves operations alone', async (t) => {
+  const creator = (set, get, { operation }) => ({
+    votes: 0,
+    zoom: 1,
+    vote: operation(({ votes }) => ({ votes: votes + 1 })),
+  })
+  const share = (inner) => zustand.shared(inner, { conflux, keys: ['votes'], ...members(1)[0] })
+  for (const store of [share(temporal(creator)), temporal(share(creator))].map(createStore)) {
+    t.after(() => store.conflux.node.close())
+    await settle(store)
+    store.setState({ zoom: 2 })
+    store.getState().vote()
+    assert.throws(() => store.setState({ votes: 5 }), { code: 'INVALID_ARGUMENT' })
+    assert.equal(store.temporal.getState().pastStates.length, 1)
+    for (const [name, zoom] of Object.entries({ undo: 1, redo: 2 })) {
+      store.temporal.getState()[name]()
+      await settle(store)
+      assert.deepEqual([store.getState().zoom, store.getState().votes], [zoom, 1])
+    }
+  }
+})
+
 it('in development, warns if either library records shared data', async (t) => {
   inDevelopment(t)
   const warned = warnings(t)

@@ -7,7 +7,7 @@ import { produce } from 'immer'
 import { applyMiddleware, combineReducers, compose, legacy_createStore } from 'redux'
 import { createJSONStorage, devtools, persist } from 'zustand/middleware'
 import { createStore } from 'zustand/vanilla'
-import { disk, members, redux, settle, warnings, zustand } from './stores.mjs'
+import { members, redux, settle, warnings, zustand } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
 
 const list = (state = [], { type, payload }) =>
@@ -25,7 +25,9 @@ const zustandStore = (
 ) =>
   closing(
     t,
-    createStore(wrap(zustand.shared(creator, { conflux, keys: ['notes', 'title'], ...options }))),
+    createStore(
+      wrap(zustand.shared(creator, { conflux, keys: ['notes'], sync: ['title'], ...options })),
+    ),
   )
 
 for (const [way, options] of [
@@ -162,24 +164,11 @@ it('shows what an operation has mutated, however late', async (t) => {
   })
   const [a, b] = members(2).map((member) => zustandStore(t, member, creator))
   await settle(a, b)
-  for (let i = 0; i < 30; i++) a.setState({ title: `${i}` })
+  for (let i = 0; i < 30; i++) await a.setState({ title: `${i}` })
   await settle(a, b)
   a.getState().finish()
   await settle(a, b)
   assert.deepEqual(b.getState().notes, [{ id: 1, done: true }])
-})
-
-it('guards a `set` of an object or array before the state has loaded, and applies a primitive', async (t) => {
-  const [warned, options] = [warnings(t), { ...members(1)[0], storage: disk() }]
-  for (const name of ['first', 'second']) {
-    const store = zustandStore(t, options)
-    store.setState({ notes: [...store.getState().notes, name] })
-    store.setState({ title: name })
-    await settle(store)
-    assert.deepEqual(store.getState(), { notes: ['first'], title: name })
-    await store.conflux.disconnect()
-  }
-  assert.equal(warned.length, 1)
 })
 
 it('imports what `persist` has saved whenever it hydrates, and keeps the old copy until then', async (t) => {
@@ -236,7 +225,8 @@ it('takes back what a middleware around it writes, and shares that from inside',
     store.getState().restore({ title: 'restored' })
     assert.equal(store.getState().title, expected)
     await settle(store)
-    assert.equal(store.conflux.node.getState().title, expected)
+    // A path that nobody has written has no value in the node.
+    assert.equal(store.conflux.node.getState().title, expected || undefined)
   }
   assert.deepEqual(
     warned.map((text) => /`title`.*put it inside `shared`/.test(text)),

@@ -421,8 +421,14 @@ it('deletes nothing on a named logout, and shows nothing of it afterwards', asyn
   await a.disconnect()
   assert.deepEqual([a.ids(), b.ids(), a.node.getState().notes.items.ids], ['', 'a', ['a']])
 
-  const store = zustandStore(t, { ...members(1)[0], sync: ['list'], keys: ['title'] })
-  store.setState({ list: [item('a')], title: 'mine', open: true })
+  const store = zustandStore(t, {
+    ...members(1)[0],
+    sync: ['list'],
+    keys: ['title'],
+    allowImport: true,
+  })
+  store.load(() => store.setState({ title: 'mine' }))
+  store.setState({ list: [item('a')], open: true })
   await settle(store)
   store.logout(() => store.setState(store.getInitialState(), true))
   await store.conflux.disconnect()
@@ -557,8 +563,9 @@ it('starts another room from the defaults, not from the last room or `preloadedS
 it('needs a new `version` for other paths, and migrates', async (t) => {
   warnings(t)
   const options = { ...members(1)[0], storage: disk() }
-  const first = zustandStore(t, { ...options, sync: ['list'], keys: ['title'] })
-  first.setState({ list: [item('a')], title: 'kept' })
+  const first = zustandStore(t, { ...options, sync: ['list'], keys: ['title'], allowImport: true })
+  first.setState({ list: [item('a')] })
+  await first.conflux.importState({ title: 'kept' })
   await first.conflux.disconnect()
   const wrong = zustandStore(t, { ...options, sync: ['list', 'map'], keys: ['title'] })
   await assert.rejects(wrong.conflux.node.ready, /synced paths changed.*raise `version`/)

@@ -5,7 +5,7 @@ import { produce } from 'immer'
 import { createJSONStorage, devtools, persist } from 'zustand/middleware'
 import { immer } from 'zustand/middleware/immer'
 import { createStore } from 'zustand/vanilla'
-import { disk, members, settle, warnings, zustand } from './stores.mjs'
+import { members, settle, warnings, zustand } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
 
 const creator = (set, get, { operation }) => ({
@@ -19,7 +19,7 @@ const creator = (set, get, { operation }) => ({
   set: (change) => set(change),
 })
 const share = (options) => (inner) =>
-  zustand.shared(inner, { conflux, keys: ['count', 'items', 'title'], ...options })
+  zustand.shared(inner, { conflux, keys: ['count', 'items'], sync: ['title'], ...options })
 const make = (t, ...middleware) => {
   const store = createStore(middleware.reduceRight((inner, wrap) => wrap(inner), creator))
   t.after(() => store.conflux.node.close())
@@ -27,7 +27,7 @@ const make = (t, ...middleware) => {
 }
 const data = (store) => JSON.parse(JSON.stringify(store.getState()))
 
-it('counts concurrent operations, and lets the last `set` of each key win', async (t) => {
+it('counts concurrent operations, beside a `set` of synced and local keys', async (t) => {
   const [a, b] = members(2).map((member) => make(t, share(member)))
   for (const [store, name] of [
     [a, 'a'],
@@ -44,7 +44,7 @@ it('counts concurrent operations, and lets the last `set` of each key win', asyn
   for (const store of [a, b])
     assert.deepEqual(data(store), { count: 2, items, title: items[1], open: store === a })
   a.setState({ title: undefined })
-  b.setState({ count: 7 })
+  b.getState().increment(5)
   await settle(a, b)
   assert.deepEqual(data(b), { count: 7, items, open: false })
   assert.equal(a.getState().items, items)
@@ -78,16 +78,41 @@ it('rolls a rejected change back, and names mistakes', async (t) => {
   assert.throws(() => make(t, share({ keys: ['cuont'] })), /`cuont`/)
 })
 
-it('does not overwrite shared data with what `set` computed before it had arrived', async (t) => {
-  const [warned, options] = [warnings(t), { ...members(1)[0], storage: disk() }]
-  for (const item of ['first', 'second']) {
-    const store = make(t, share(options))
-    store.setState(({ items }) => ({ items: [...items, item] }))
-    await settle(store)
-    assert.deepEqual(store.getState().items, ['first'])
-    await store.conflux.disconnect()
+it('throws for a `set` on `keys`, and changes nothing', async (t) => {
+  const store = make(t, share(members(1)[0]))
+  await settle(store)
+  const initial = store.getState()
+  const error = {
+    code: 'INVALID_ARGUMENT',
+    message: /`count`.*operation.*`sync`.*increase `version`/,
   }
-  assert.match(warned.join(), /computed `items` before/)
+  const seen = new Set()
+  store.subscribe((state) => seen.add(state))
+  assert.throws(() => initial.set({ count: 7, title: 'new', open: true }), error)
+  assert.throws(() => store.setState(({ count }) => ({ count: count + 1 })), error)
+  await settle(store)
+  assert.ok([store.getState(), ...seen].every((state) => state === initial))
+  assert.equal(store.conflux.node.getState().title, undefined)
+
+  initial.increment()
+  assert.throws(() => store.setState(initial, true), error)
+  store.setState((state) => ({ ...state, open: true }))
+  await settle(store)
+  assert.deepEqual([store.getState().open, store.conflux.node.getState().count], [true, 1])
+})
+
+it('accepts a stored action that sets `keys`, unless it expects other values', async (t) => {
+  const store = make(t, share(members(1)[0]))
+  const send = (action) =>
+    store.conflux.node.perform('dispatch', [{ type: '@@conflux/set', ...action }])
+  await send({ payload: { items: ['first'] }, expected: { items: [] } })
+  await assert.rejects(
+    send({ payload: { items: ['second'] }, expected: { items: [] } }),
+    /computed `items` before/,
+  )
+  await assert.rejects(send({ payload: { open: true } }), /is not shared/)
+  await settle(store)
+  assert.deepEqual(store.getState().items, ['first'])
 })
 
 it('imports what `persist` has saved, or warns that it is replaced', async (t) => {
@@ -157,7 +182,12 @@ it('composes with immer and persist in every order, inside devtools', async (t) 
       const expect = (actual, expected) =>
         assert.deepEqual(actual, expected, `${order}, ${isAsync}: ${JSON.stringify(actual)}`)
       await settle(a, b)
-      a.getState().set((draft) => void draft.items.push('draft'))
+      const before = [a.getState(), saved]
+      assert.throws(() => a.getState().set((draft) => void draft.items.push('x')), /`items`/)
+      assert.throws(() => a.setState((draft) => void draft.count++), /`count`/)
+      expect([a.getState(), saved], before)
+      a.getState().append('draft')
+      a.getState().set((draft) => void (draft.title = 'inside'))
       a.setState((draft) => void (draft.title = 'outside'))
       for (const store of [a, b]) store.getState().increment()
       await settle(a, b)

@@ -77,7 +77,8 @@ confluxEnhancer(conflux, { shared: { cart }, ...where })
 interface Counter {
   count: number
   add: (by: number) => void
-  reset: () => void
+  isOpen: boolean
+  open: () => void
 }
 const useCounter = create<Counter>()(
   devtools(
@@ -86,7 +87,8 @@ const useCounter = create<Counter>()(
         immer((set, _get, { operation }) => ({
           count: 0,
           add: operation((state, by) => ({ count: state.count + by })),
-          reset: () => set((state) => void (state.count = 0), false, 'reset'),
+          isOpen: false,
+          open: () => set((state) => void (state.isOpen = true), false, 'open'),
         })),
         { conflux, keys: ['count'], ...where },
       ),

@@ -9,8 +9,8 @@ export type SharedOptions<State, Auto extends boolean = true> = NodeOptions<Stat
     conflux: typeof conflux
     /**
      * The keys that you change with `operation`, for counters and other data that depends on order.
-     * For data that you change with `set`, use `sync` with `merge: true`. A plain `set` on these keys
-     * still sends the whole value, but is deprecated. Changing this list needs a higher `version`.
+     * A `set` that changes one of them throws `INVALID_ARGUMENT`, so use `sync` for such data.
+     * Changing this list needs a higher `version`.
      */
     keys?: readonly (keyof State & string)[]
     /** Called after a change was rejected and rolled back. */

@@ -8,7 +8,7 @@ import { withDerived } from '../../sync/connection/derive.js'
 import { bindStore } from '../../sync/connection/store-binding.js'
 import { partsOf, readParts, rulesOf, writeParts } from '../../sync/data/parts.js'
 import { isEqual } from '../../sync/data/scope.js'
-import { encode, getIn, isContainer, isPlain, pick } from '../../sync/data/values.js'
+import { encode, getIn, isPlain, pick } from '../../sync/data/values.js'
 import { convertChange } from '../../sync/node/old-patches.js'
 import { bypassingZundo, watchZundo } from './zundo.js'
 import {
@@ -27,7 +27,7 @@ import {
 export { invertSync } from '../../sync/node/node-options.js'
 
 /**
- * - `set`: the app has called `set`. `isUpdater` says whether with a function.
+ * - `set`: the app has called `set`.
  * - `operation`: the app has called an operation.
  * - `load`: the app has called `set` inside `load`.
  * - `hydration`: `persist` has read its storage.
@@ -35,12 +35,14 @@ export { invertSync } from '../../sync/node/node-options.js'
  * @typedef {{
  *   kind: 'set' | 'operation' | 'load' | 'hydration' | 'ignored',
  *   label?: string,
- *   isUpdater?: boolean,
  *   action?: Action,
  * }} Cause
  */
 
-/** The action of a plain `set`. Its payload has the new values. */
+/**
+ * The label of a `set` without a name. Logs and journals can also have an action of this type, whose
+ * payload has new values for `keys`.
+ */
 const SET = '@@conflux/set'
 
 /**
@@ -121,9 +123,7 @@ export const shared =
         cause =
           causes.get(change) ??
           wrapping ??
-          (replace && isHydrating(api)
-            ? { kind: 'hydration' }
-            : { kind: 'set', label, isUpdater: typeof change === 'function' })
+          (replace && isHydrating(api) ? { kind: 'hydration' } : { kind: 'set', label })
         try {
           return (name === undefined && extension() ? namedAfterCaller(setState) : setState)(
             ...args,
@@ -141,16 +141,30 @@ export const shared =
       api.setState(change, false, label)
     }
 
+    /**
+     * Takes back a `set` that has changed one of `keys`, and returns the error to throw. This cannot
+     * be checked earlier, because a middleware around this one, such as `immer`, may run the updater.
+     * @type {(key: string, previous: Slices) => Error}
+     */
+    const refuseSet = (key, previous) => {
+      const restore = () => {
+        cause = { kind: 'ignored' }
+        set(previous, true, { type: '@@conflux/rejected' })
+      }
+      bypassingZundo(api, parts, () => sparingStorage(api, restore))
+      return fail(
+        'INVALID_ARGUMENT',
+        `\`set\` cannot change \`${key}\`, which is in \`keys\`: use an operation, or move the key to \`sync\` and increase \`version\``,
+      )
+    }
+
     /** @type {(why: Cause | undefined, previous: Slices, state: Slices) => void} */
     const share = (why, previous, state) => {
       const { connection } = binding
       const [before, after] = [readParts(parts, previous), readParts(parts, state)]
       const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
       const names = changed.map(({ name }) => name)
-      const [changedKeys, changedPaths] = [
-        names.filter((name) => keys.includes(name)),
-        names.filter((name) => !keys.includes(name)),
-      ]
+      const changedPaths = names.filter((name) => !keys.includes(name))
       if (why?.kind === 'operation')
         return binding.edit(before, after, `${why.action?.type}`, why.action)
       if (changed.length === 0 || why?.kind === 'ignored') return
@@ -163,23 +177,9 @@ export const shared =
         return
       }
       if (why) {
-        // A value that was computed from the defaults or an old copy must not overwrite data that
-        // this page has never seen.
-        const { freshness } = connection
-        const guarded = changedKeys.filter((key) =>
-          isContainer(after[key]) ? freshness !== 'live' : why.isUpdater && freshness === 'early',
-        )
-        const action = {
-          type: SET,
-          payload: pick(after, changedKeys),
-          ...(guarded.length > 0 && { expected: pick(before, guarded) }),
-        }
-        return binding.edit(
-          before,
-          after,
-          why.label ?? SET,
-          changedKeys.length > 0 ? action : undefined,
-        )
+        const key = names.find((name) => keys.includes(name))
+        if (key) throw refuseSet(key, previous)
+        return binding.edit(before, after, why.label ?? SET)
       }
       const lost = changed.find(({ name, scope }) => !isEqual(before[name], after[name], scope))
       if (!lost) return
@@ -213,7 +213,11 @@ export const shared =
           type,
           payload: args.filter((arg) => typeof arg?.preventDefault !== 'function'),
         }
-        write(actions.reduce(get(), action), wrapping ?? { kind: 'operation', action }, action)
+        const changes = actions.reduce(get(), action)
+        // zundo could revert an operation only with a plain `set`.
+        bypassingZundo(api, parts, () =>
+          write(changes, wrapping ?? { kind: 'operation', action }, action),
+        )
       }
       reducers.set(run, reducer)
       return run
