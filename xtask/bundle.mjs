@@ -116,7 +116,12 @@ export const bundle = async (folder) => {
       external: ['./sharedmigration.js'],
       plugins: [useShared(['./download-core.js'])],
     }),
-    build({ ...common, entryPoints: STANDALONE, outdir: '.', external: ['yjs', 'y-protocols'] }),
+    build({
+      ...common,
+      entryPoints: STANDALONE,
+      outdir: '.',
+      external: ['./sharedmigration.js', 'yjs', 'y-protocols'],
+    }),
     build({
       ...common,
       entryPoints: ['shared.js', 'sharedinline.js', 'sharednode.js', 'react.js'],

@@ -56,8 +56,8 @@ const LIMITS = [
   { name: 'text', limit: 14_500, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 59_500, code: `export { ${ENHANCER} } from './redux.js'` },
-  { name: 'zustand', limit: 56_000, code: "export { shared } from './zustand.js'" },
+  { name: 'redux: the enhancer', limit: 56_500, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'zustand', limit: 53_250, code: "export { shared } from './zustand.js'" },
 ]
 
 /** @param {import('esbuild').BuildOptions} options */
@@ -92,7 +92,7 @@ export const bundle = (folder, code) =>
   minified({
     stdin: { contents: code, resolveDir: folder },
     packages: 'external',
-    external: ['./sharedengine.js', './sharedfirstview.js'],
+    external: ['./sharedengine.js', './sharedfirstview.js', './sharedmigration.js'],
   })
 
 /** @param {Uint8Array} bytes */

@@ -56,6 +56,7 @@ it('entries load only file names that deployed servers know', () => {
     'conflux_bg.wasm',
     'offline.js',
     'ports.js',
+    'sharedmigration.js',
     'timer.js',
   ]
   assert.deepEqual(loadedBy(...entries), [...entries, ...released].sort())

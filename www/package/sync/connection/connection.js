@@ -18,6 +18,7 @@ import { isEmpty, map, pick } from '../data/values.js'
 import { movedItemsIn } from '../merge/global-items.js'
 import { provisionalOf, repairRoot } from '../node/judge.js'
 import { decodeAction, nodeOptions } from '../node/node-options.js'
+import { changeMigrator } from './load-migration.js'
 import { Outbox } from './outbox.js'
 import { Scheduler } from './scheduler.js'
 import { SharedSlices } from './shared-slices.js'
@@ -170,9 +171,8 @@ export class Connection {
   /**
    * @param {Conflux} conflux
    * @param {StoreOptions} options
-   * @param {ChangeMigrator} changeMigrator
    */
-  open(conflux, { undo, onUnshared, ...options }, changeMigrator) {
+  open(conflux, { undo, onUnshared, ...options }) {
     /** @param {Freshness} freshness */
     const receive = (freshness) => {
       this.flush()

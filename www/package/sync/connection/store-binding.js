@@ -7,7 +7,6 @@ import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { isContainer } from '../data/values.js'
 import { Connection } from './connection.js'
-import { changeMigrator } from './old-changes.js'
 import { leaveRooms } from './store-record.js'
 
 /** @import { Conflux } from '../../api/context.js' */
@@ -126,7 +125,7 @@ export const bindStore = (conflux, { autoConnect = true, ...options }, split, st
           old.closed || (old.node && !isHotReload) ? new Connection(model, host, false) : old
         Object.assign(next.model, model)
         // Wrong options throw here, and the old connection stays.
-        if (!next.node) next.open(conflux, rest, changeMigrator)
+        if (!next.node) next.open(conflux, rest)
         options = merged
         Object.assign(this, { node: next.node, undo: next.undo })
         nodes.add(/** @type {StoreNode<any>} */ (next.node))

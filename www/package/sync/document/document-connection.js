@@ -28,7 +28,6 @@ import { sizeOfWrite } from './write-size.js'
 /** @import { HeadStart } from '../../common/channel.js' */
 /** @import { SharedOptions, SharedStatus } from '../../types/shared.js' */
 /** @import * as undoEntry from '../../addons/undo/undo.js' */
-/** @import { ChangeMigrator } from '../connection/old-changes.js' */
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { UnsavedWork } from '../merge/unsaved-work.js' */
@@ -143,11 +142,10 @@ export class DocumentConnection {
    * @param {{
    *   conflux: Conflux,
    *   createUndo: typeof undoEntry.createUndo,
-   *   changeMigrator: ChangeMigrator,
    *   headStart?: HeadStart,
    * }} engine
    */
-  constructor(document, { conflux, createUndo, changeMigrator, headStart }) {
+  constructor(document, { conflux, createUndo, headStart }) {
     const [model, rules] = documentModel(
       () => document.options,
       () => document.defaults,
@@ -193,7 +191,7 @@ export class DocumentConnection {
     const { view, ...options } = nodeOptionsOf(document.options, headStart)
     /** @type {StoreOptions['view']} */
     const viewOfRoom = view && ((_, ...rest) => view(this.committed(), ...rest))
-    this.#connection.open(conflux, { ...options, ...rules, view: viewOfRoom, undo }, changeMigrator)
+    this.#connection.open(conflux, { ...options, ...rules, view: viewOfRoom, undo })
     this.node = /** @type {AnyNode} */ (this.#connection.node)
     this.host = hostOf(this.node)
     this.saved = new DocumentLoad(document, this.#connection, this.node)
