@@ -641,6 +641,7 @@ it('names mistakes in the options', (t) => {
   )
   for (const [options, problem] of [
     [{ sync: 'list' }, /array of paths/],
+    [{ conflux: () => ({ ready: Promise.resolve() }) }, /must return a real node/],
     [{ merge: false }, /`merge` cannot be false: remove it, and increase `version`/],
     [{ sync: ['lsit'] }, /`lsit`, which is not a state value/],
     [{ sync: ['list.*'] }, /only `local`/],

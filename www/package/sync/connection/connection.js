@@ -9,6 +9,7 @@ import { currentInput } from '../../addons/text/field-input.js'
 import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
 import { finish, jobs, resume } from '../../common/finishing.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
+import { invalid } from '../../common/options.js'
 import { CHANGE, LOAD } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
@@ -203,12 +204,12 @@ export class Connection {
     }
     /** @type {StoreNode<any>} */
     const node = conflux(nodeOptions(this.model, options, page))
+    const nodeHost = hostOf(node)
+    if (!nodeHost)
+      throw invalid('`conflux` must return a real node: in a test, give it a `memory` channel')
     const history = undo?.(node)
-    // An app's test may use a mock node, which never calls the `ready` hook above.
-    node.ready.then(
-      () => hostOf(node) ?? receive('live'),
-      () => {},
-    )
+    // The `ready` hook runs only once somebody has read this property.
+    node.ready.catch(() => {})
     const scheduler = new Scheduler(
       node,
       () => this.update(),
@@ -219,10 +220,10 @@ export class Connection {
       if (action && !isOwn) this.#commits.push({ action: decodeAction(action), performer })
       else if (action?.type === CHANGE) this.#paths.committed(action, perform)
     })
-    hostOf(node)?.onStoredAction((action) => {
+    nodeHost.onStoredAction((action) => {
       if (action?.type === CHANGE) this.#paths.committedStored(action)
     })
-    hostOf(node)?.onStoredRejection(({ name, args, error }) => {
+    nodeHost.onStoredRejection(({ name, args, error }) => {
       const isMethod = this.model.root && name !== 'dispatch'
       // The arguments are withheld if they may belong to another user.
       const [action = { type: name }] = /** @type {any[]} */ (args)

@@ -53,9 +53,7 @@ export class Scheduler {
         this.#isQueued = true
         queueMicrotask(() => {
           this.#isQueued = false
-          const host = hostOf(node)
-          if (host) host.pace(compareCommitted)
-          else compareCommitted()
+          hostOf(node)?.pace(compareCommitted)
         })
       }
       this.#isSuperseded = false

@@ -61,11 +61,11 @@ export class StoreRecord {
    * @param {Model} model
    */
   constructor(node, model) {
-    const host = (this.#host = hostOf(node))
-    const fields = { parts: namesOf(model), room: host && roomOf(host) }
+    const host = (this.#host = /** @type {NodeHost} */ (hostOf(node)))
+    const fields = { parts: namesOf(model), room: roomOf(host) }
     this.stored = { ...fields, loads: [], copies: [], tracksInitial: true }
     const isNeeded = fields.room || model.parts.some(({ isSynced }) => isSynced)
-    this.#database = isNeeded ? open(host?.platform) : undefined
+    this.#database = isNeeded ? open(host.platform) : undefined
     this.reading = this.edit((stored) => ({ ...stored, ...fields }))
       ?.catch(() => {})
       .then(() => void (this.reading = undefined))
@@ -73,11 +73,11 @@ export class StoreRecord {
 
   /** @returns {Partial<Stamp>} */
   get owner() {
-    return this.#host?.journals?.user.stamp ?? {}
+    return this.#host.journals?.user.stamp ?? {}
   }
 
   /** @param {{ owner: Partial<Stamp> }} entry */
-  isMine = ({ owner }) => this.#host?.journals?.user.owns(owner) ?? owner.login === undefined
+  isMine = ({ owner }) => this.#host.journals?.user.owns(owner) ?? owner.login === undefined
 
   /**
    * Changes the record in memory at once, and in IndexedDB atomically, because other tabs change it
@@ -88,7 +88,7 @@ export class StoreRecord {
   edit(change) {
     const [database, known] = [this.#database, this.stored]
     this.stored = change(known)
-    if (!database || !this.#host) return undefined
+    if (!database) return undefined
     const key = keyOf(this.#host)
     // An edit reads before it writes, so it must wait for the previous edit's write.
     const editing = this.#lastEdit.then(() =>

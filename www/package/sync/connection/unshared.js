@@ -172,7 +172,7 @@ export class UnsharedData {
     if (!this.#opened) return true
     const { node, record } = this.#opened
     if (this.#loads.length > 0) {
-      const committed = hostOf(node)?.committed() ?? node.getState()
+      const committed = /** @type {Slices} */ (hostOf(node)?.committed())
       /** @param {Part} part */
       const isReplaced = ({ name, path, scope }) =>
         isWritten(committed, name) ||

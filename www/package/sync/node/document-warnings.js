@@ -1,5 +1,4 @@
-// Finds the likely mistakes in a document's options and values. They are only warnings, because
-// apps that were written for earlier releases must keep running.
+// Finds the likely mistakes in a document's options and values. They are logged as warnings.
 import { isCollection } from '../../common/is-collection.js'
 import { describe } from '../../common/options.js'
 import { knownOptions } from '../data/document-options.js'
