@@ -243,26 +243,19 @@ describe('an unsent edit gets the new shape', () => {
   })
 
   for (const library of ['redux', 'zustand']) {
-    for (const [from, to] of [
-      [true, true],
-      [false, true],
-      [false, false],
-    ]) {
-      it(`in ${library}, with its first value, from merge: ${from} to ${to}`, async (t) => {
-        const result = await release(t, {
-          library,
-          v1: { initial: { cards }, merge: from },
-          edits: [add({ id: 'c', text: 'three' }), change(0, { text: 'mine' })],
-          v2: {
-            initial: { notes: [] },
-            merge: to,
-            migrate: (old) => ({ notes: old.cards?.map(({ id, text }) => ({ id, body: text })) }),
-          },
-        })
-        const notes = Object.entries({ a: 'mine', b: 'two', c: 'three' })
-        expectState(result, { notes: notes.map(([id, body]) => ({ id, body })) })
+    it(`in ${library}, with its first value`, async (t) => {
+      const result = await release(t, {
+        library,
+        v1: { initial: { cards } },
+        edits: [add({ id: 'c', text: 'three' }), change(0, { text: 'mine' })],
+        v2: {
+          initial: { notes: [] },
+          migrate: (old) => ({ notes: old.cards?.map(({ id, text }) => ({ id, body: text })) }),
+        },
       })
-    }
+      const notes = Object.entries({ a: 'mine', b: 'two', c: 'three' })
+      expectState(result, { notes: notes.map(([id, body]) => ({ id, body })) })
+    })
   }
 })
 

@@ -49,6 +49,14 @@ const stub = async (t, options) => {
       return () => void delete listeners[name]
     },
   }
+  const host = {
+    options: { channel: {} },
+    provisional: () => node.getProvisionalState(),
+    pace: (run) => run(),
+    onStoredAction() {},
+    onStoredRejection() {},
+  }
+  node[Symbol.for('conflux.context')] = { host }
   const commit = async (items, event) => {
     node.state = { list: items }
     listeners.commit(event)
@@ -56,8 +64,9 @@ const stub = async (t, options) => {
     settlers[performs.indexOf(event.perform)]?.resolve()
     await null
   }
-  const store = make(() => node, options)
-  await node.ready
+  let hooks
+  const store = make((given) => ((hooks = given[Symbol.for('conflux.hooks')]), node), options)
+  await hooks.ready()
   node.getProvisionalState.mock.resetCalls()
   return {
     store,

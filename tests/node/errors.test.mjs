@@ -21,9 +21,6 @@ const NO_CODES = [
   'FILE_NOT_FOUND',
   // Redis commands.
   'CLIENT', 'LIST', 'NUMSUB', 'PUBSUB', 'TYPE',
-  // What the Redux DevTools send and get.
-  'COMMIT', 'DISPATCH', 'IMPORT_STATE', 'JUMP_TO_ACTION', 'JUMP_TO_STATE', 'PERFORM_ACTION', 'REORDER_ACTION', 'RESET',
-  'ROLLBACK', 'TOGGLE_ACTION',
 ]
 
 const page = await readFile('docs/errors.md', 'utf8')

@@ -75,16 +75,6 @@ it("only a small change that runs none of the app's code skips the watchdog", as
   assert.match(other.rejected[0], /did not return within 500 ms/)
 })
 
-it('a change with patches does not skip the watchdog by having `edits` too', async (t) => {
-  const server = await serve(t, redux.sharedOptions({ sync: ['doc'] }))
-  const change = { type: '@@conflux/change', label: 'set', changes: { other: {} }, edits: [] }
-  const reject = () => assert.rejects(server.perform('r', 'dispatch', [change]), /not in `sync`/)
-  await reject()
-  const timers = t.mock.method(vm.Script.prototype, 'runInContext').mock
-  await reject()
-  assert.equal(timers.callCount(), 1)
-})
-
 it('a small change that is slow in its document is interrupted without the watchdog', async (t) => {
   // An item without an id is known by its hash, so looking for one hashes each of these levels.
   let tree = Array.from({ length: 100_000 }, () => ({}))

@@ -15,11 +15,9 @@ import { openStore, warnings } from '../node/stores.mjs'
 import { packageDir, startRelay } from '../node/support.mjs'
 import { authorize, siteOf } from '../relay/app-server.mjs'
 import { folderWith, eventually as until } from '../relay/support.mjs'
-import { release } from '../releases.mjs'
+import { previous } from './previous.mjs'
 
-const previous = release('c293a28')
-const { skip } = previous
-const BUILDS = { old: previous.packageDir ?? packageDir, new: packageDir }
+const BUILDS = { old: previous.packageDir, new: packageDir }
 const NEEDS_VERSION = /earlier Conflux release: increase `version`/
 
 const site = folderWith()
@@ -105,7 +103,7 @@ const rejectedIn = (page) => page.evaluate('rejected')
 const PLACES = { tabs: () => ({}), 'a room': () => ({ room: randomUUID() }) }
 
 for (const [name, place] of Object.entries(PLACES)) {
-  describe(`in ${name}`, { skip }, () => {
+  describe(`in ${name}`, () => {
     it('data that was stored without `merge` stays untouched until `version` is higher', async (t) => {
       const visit = await newDevice(t, place())
       await leave(await work(await visit('old'), "add('a')"))
@@ -173,7 +171,7 @@ for (const [name, place] of Object.entries(PLACES)) {
   })
 }
 
-describe('unsent work in a journal', { skip }, () => {
+describe('unsent work in a journal', () => {
   /** The room has row `a`. The old page has edited it and added `b`, without a network. */
   const leaveUnsent = async (t, options) => {
     const settings = { room: randomUUID(), offline: true, ...options }
@@ -231,46 +229,40 @@ describe('unsent work in a journal', { skip }, () => {
   })
 })
 
-it(
-  'a server leaves a room without `merge` untouched until `version` is higher',
-  { skip },
-  async (t) => {
-    warnings(t)
-    const [data, errors] = [path.join(folderWith(), 'data'), []]
-    const [requireOld, requireNew] = Object.values(BUILDS).map((folder) =>
-      createRequire(path.join(folder, 'package.json')),
-    )
-    const deploy = async (require, options) => {
-      const server = await require('conflux-wasm/server').createServer({
-        ...require('conflux-wasm/redux').sharedOptions({ sync: ['rows'], ...options }),
-        authorize,
-        data,
-        onError: ({ message }) => errors.push(message),
-      })
-      t.after(() => server.close())
-      const url = `${siteOf(await server.listen(0, '127.0.0.1'))}/conflux`
-      return [server, { room: 'r', url, headers: { cookie: 'ann' }, WebSocket }]
-    }
+it('a server leaves a room without `merge` untouched until `version` is higher', async (t) => {
+  warnings(t)
+  const [data, errors] = [path.join(folderWith(), 'data'), []]
+  const [requireOld, requireNew] = Object.values(BUILDS).map((folder) =>
+    createRequire(path.join(folder, 'package.json')),
+  )
+  const deploy = async (require, options) => {
+    const server = await require('conflux-wasm/server').createServer({
+      ...require('conflux-wasm/redux').sharedOptions({ sync: ['rows'], ...options }),
+      authorize,
+      data,
+      onError: ({ message }) => errors.push(message),
+    })
+    t.after(() => server.close())
+    const url = `${siteOf(await server.listen(0, '127.0.0.1'))}/conflux`
+    return [server, { room: 'r', url, headers: { cookie: 'ann' }, WebSocket }]
+  }
 
-    const [first, channel] = await deploy(requireOld)
-    const options = { conflux: previous.conflux, sync: ['rows'], channel }
-    const old = createStore(
-      requireOld('conflux-wasm/zustand').shared(() => ({ rows: [] }), options),
-    )
-    await old.conflux.node.ready
-    old.setState({ rows: rowsOf('a') })
-    await old.conflux.disconnect()
-    await first.close()
+  const [first, channel] = await deploy(requireOld)
+  const options = { conflux: previous.conflux, sync: ['rows'], channel }
+  const old = createStore(requireOld('conflux-wasm/zustand').shared(() => ({ rows: [] }), options))
+  await old.conflux.node.ready
+  old.setState({ rows: rowsOf('a') })
+  await old.conflux.disconnect()
+  await first.close()
 
-    const [second, toSecond] = await deploy(requireNew)
-    const forgetful = openStore(t, 'redux', { rows: [] }, { channel: toSecond })
-    await assert.rejects(forgetful.node.ready, NEEDS_VERSION)
-    await until(() => errors.some((message) => NEEDS_VERSION.test(message)))
-    await second.close()
+  const [second, toSecond] = await deploy(requireNew)
+  const forgetful = openStore(t, 'redux', { rows: [] }, { channel: toSecond })
+  await assert.rejects(forgetful.node.ready, NEEDS_VERSION)
+  await until(() => errors.some((message) => NEEDS_VERSION.test(message)))
+  await second.close()
 
-    const [, toThird] = await deploy(requireNew, { version: 2 })
-    const page = openStore(t, 'redux', { rows: [] }, { channel: toThird, version: 2 })
-    await page.node.ready
-    assert.deepEqual(page.get().rows, rowsOf('a'))
-  },
-)
+  const [, toThird] = await deploy(requireNew, { version: 2 })
+  const page = openStore(t, 'redux', { rows: [] }, { channel: toThird, version: 2 })
+  await page.node.ready
+  assert.deepEqual(page.get().rows, rowsOf('a'))
+})
