@@ -372,11 +372,16 @@ describe('a key in methodsOnly', () => {
         },
         { edits: [{ op: 'move', path: ['doc', 'cards', ['d']], to: path }], defaults },
         { edits: [{ op: 'set', path, value: all }], label: '@@conflux/undo' },
-        { edits: undefined, changes: { doc: { value: { votes: all } } } },
       ]) {
         const sent = JSON.parse(JSON.stringify(change(fields)))
         await assert.rejects(ann.node.perform('dispatch', sent), /only a method can change `votes`/)
       }
+      const patch = {
+        type: '@@conflux/change',
+        label: 'x',
+        changes: { doc: { value: { votes: all } } },
+      }
+      await assert.rejects(ann.node.perform('dispatch', [patch]), /needs a `label` and `edits`/)
       await ann.node.perform('dispatch', change({ defaults: [{ path, value: all }] }))
       await settle(bob)
       assert.deepEqual(votesOf(bob), [...stored])

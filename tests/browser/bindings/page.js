@@ -102,7 +102,8 @@ globalThis.reset = async (library, id) => {
         const node = store
           ? store.connect({ channel: channel(room) })
           : conflux({ ...model, channel: channel(room) })
-        node.on('rejected', ({ args }) => app.lost.push(args[0].text))
+        // A store reports its own rejections.
+        if (!store) node.on('rejected', ({ args }) => app.lost.push(args[0].text))
         return track(node, room)
       }
       document.querySelector('button').onclick = () =>
