@@ -168,7 +168,8 @@ async function editView(t, held, isCached, isEdited = false) {
     if (isEdited) globalThis.board.set('votes', (votes) => votes + 10)
     const { title, votes, cards, tags } = globalThis.keys
     title[1](`${title[0]}s`)
-    votes[1](votes[0] + 1)
+    // A plain value would replace the earlier edit, as in any document.
+    votes[1](isEdited ? (votes) => votes + 1 : votes[0] + 1)
     cards[1]([{ id: 1, text: 'b' }, cards[0][1], { id: 3 }])
     tags[1]([...tags[0], 'y'])
   }, isEdited)

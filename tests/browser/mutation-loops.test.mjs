@@ -106,28 +106,6 @@ for (const runes of [true, false])
     assert.ok((await page.evaluate('calls.length')) < 30)
   })
 
-it(
-  'Svelte: garbage collection reruns no effect if a getter returns a new wrapper each time',
-  leftOut({ others: 'only Chromium lets a test collect garbage' }),
-  async (t) => {
-    const app = `<script>
-        const title = useShared(() => ({ ...board, set() {} }), 'title')
-        $effect(() => void calls.push(title.current))
-        $effect(() => void calls.push(title.current))
-      </script>`
-    const page = await open(
-      t,
-      'svelte',
-      { initial: { title: 'a' } },
-      mountSvelte(app, { runes: true }),
-    )
-    const session = await page.context().newCDPSession(page)
-    await session.send('HeapProfiler.collectGarbage')
-    await page.evaluate(() => board.set('title', 'b'))
-    assert.deepEqual(await page.evaluate(() => calls), ['a', 'a', 'b', 'b'])
-  },
-)
-
 it("another framework's hook shows a loop at the end of its handler", async (t) => {
   // A held gesture keeps a change of `pending` from updating the hook.
   const code = `import { createRoot } from 'solid-js'

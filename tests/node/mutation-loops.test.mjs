@@ -265,30 +265,12 @@ for (const [framework, useShared] of Object.entries(HOOKS))
       assert.deepEqual([store.n, title.value], [1, ''])
     })
 
-    it('a wrapper has its own state, whichever is used first', async (t) => {
-      for (const isWrapperFirst of [true, false]) {
-        const { ann } = await openDocuments(t, { initial: { todos: todosOf(50) } })
-        const sources = [{ ...ann, set() {} }, ann]
-        if (!isWrapperFirst) sources.reverse()
-        const hooks = sources.map((source) => useShared(source, 'todos'))
-        hooks.forEach(({ value }) => value.length)
-        const [readOnly, real] = isWrapperFirst ? hooks : hooks.reverse()
-        readOnly.value.forEach((todo) => (todo.done = true))
-        assert.deepEqual([countDone(readOnly.value), countDone(ann.get().todos)], [0, 0])
-        real.value.forEach((todo) => (todo.done = true))
-        assert.deepEqual([countDone(readOnly.value), countDone(ann.get().todos)], [50, 50])
-      }
-    })
-
-    it("a mock's `get` and `set` are used for each read and write", async (t) => {
-      const { ann, todos } = await open(t, 50)
-      const state = { todos: [{ id: 'mock' }] }
-      assert.deepEqual(json(useShared({ ...ann, get: () => state }, 'todos').value), state.todos)
-      const set = t.mock.fn(ann.set)
-      useShared({ ...ann, set }, 'todos').value.forEach((todo) => (todo.done = true))
-      assert.deepEqual([set.mock.callCount(), countDone(todos.value)], [50, 50])
-      // A copy that reads and writes alike has the same items.
-      assert.ok(useShared({ ...ann, undo() {} }, 'todos').value[0] === todos.value[0])
+    it('a copy of a document is refused, because its own `set` would be ignored', async (t) => {
+      const { ann } = await open(t, 1)
+      assert.throws(() => useShared({ ...ann, set() {} }, 'todos').value, {
+        code: 'INVALID_ARGUMENT',
+        message: /the result of createShared\(\)/,
+      })
     })
   })
 
@@ -413,10 +395,9 @@ it("Vue: long random handlers have the same results as with Vue's own state", as
   }
 })
 
-it("an Angular signal reads each write of a loop, also after a mock's signal", async (t) => {
+it('an Angular signal reads each write of a loop', async (t) => {
   const { sharedSignal } = await entry('angular')
   const { ann } = await openDocuments(t, { initial: { todos: todosOf(50) } })
-  sharedSignal({ ...ann, subscribe: () => () => {} }, 'todos')()
   const todos = sharedSignal(ann, 'todos')
   for (const todo of forVue.useShared(ann, 'todos').value) {
     assert.equal(countDone(todos()), todo.id)

@@ -159,7 +159,8 @@ it('a server names the typos in a document, also in production, and starts', asy
 })
 
 it('refuses options that it would ignore', async (t) => {
-  for (const options of [{ reduce() {} }, { validate() {} }, { shared: true }])
+  const copy = { ...createShared(board) }
+  for (const options of [{ reduce() {} }, { validate() {} }, { shared: true }, { shared: copy }])
     await assert.rejects(serve(t, { shared: { validate() {} }, ...options }), {
       code: 'INVALID_OPTIONS',
     })

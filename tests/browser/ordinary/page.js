@@ -49,7 +49,7 @@ export const show = async (framework, kind, isOwn) => {
   let [isLate, render] = [false, () => {}]
   const subscribe = (listener) => ((render = listener), ann.subscribe(() => isLate || listener()))
   if (isOwn) ownViews[framework][kind](target, ann)
-  else views[framework](target, { ...ann, subscribe })
+  else views[framework](target, Object.assign(Object.create(ann), { subscribe }))
   while (!target.querySelector('textarea')) await frame()
   const field = target.querySelector('textarea')
   field.focus()

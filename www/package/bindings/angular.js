@@ -1,6 +1,6 @@
 // Angular signals for documents. They take a document, or a function that returns one.
 import { DestroyRef, NgZone, computed, effect, inject, signal, untracked } from '@angular/core'
-import { hooksFor, internalsOf, isUnwrapped, keyOf, ownDocument, subscribeTo } from './bindings.js'
+import { hooksFor, internalsOf, keyOf, ownDocument, subscribeTo } from './bindings.js'
 
 export { withFirstView } from './bindings.js'
 
@@ -29,7 +29,7 @@ const increment = (changes) => untracked(() => changes.update((count) => count +
 /** @type {(from: any, watch: Watch) => void} */
 const track = (from, watch) => {
   const document = /** @type {any} */ (internalsOf(from)?.document)
-  const owner = isUnwrapped(from) ? document : from
+  const owner = document ?? from
   const known = counters.get(owner) ?? new Map()
   // First, so that the app's listeners read current values, even if they have subscribed earlier.
   if (document && known.size === 0) subscribeTo(from, () => known.forEach(increment), 'first')

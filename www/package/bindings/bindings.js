@@ -11,7 +11,7 @@ import {
   watchPresence,
 } from '../common/source.js'
 
-export { internalsOf, isUnwrapped, subscribeTo } from '../common/source.js'
+export { internalsOf, subscribeTo } from '../common/source.js'
 export { acquire } from '../common/release.js'
 export { withFirstView } from './first-view.js'
 export { keyOf } from './key-source.js'

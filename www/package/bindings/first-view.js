@@ -4,7 +4,7 @@
 import { CONNECTING } from '../common/connecting.js'
 import { globalMap } from '../common/global-map.js'
 import { badArgument } from '../common/options.js'
-import { INTERNALS, internalsOf, isHistory, isShared, isUnwrapped } from '../common/source.js'
+import { INTERNALS, internalsOf, isHistory, isShared } from '../common/source.js'
 import { ShownView } from '../sync/document/shown-view.js'
 
 /** @import { FirstView } from '../types/index.js' */
@@ -91,19 +91,16 @@ const ofDocument = (shared, first) => {
   }
   const get = () => {
     const isOwn = hasEnded() || globalThis.document || document.firstView
-    return isOwn ? (document.firstView?.beforeHandler ?? shared.get()) : state
+    return isOwn ? shared.get() : state
   }
   /** @type {(keyOrChanges: any, value?: any) => void} */
   const set = (keyOrChanges, value) => {
     hasEnded(Boolean(globalThis.document || internals.options.conflux))
-    const edit = () => shared.set(keyOrChanges, value)
-    if (document.firstView) document.firstView.edit(edit)
-    else edit()
+    shared.set(keyOrChanges, value)
   }
-  const access = { ...internals.access, ...(isUnwrapped(shared) && { get, set }) }
   hasEnded()
   return Object.assign(Object.create(shared), {
-    [INTERNALS]: { ...internals, access, first: { ...internals.first, state }, rendered: first },
+    [INTERNALS]: { ...internals, first: { ...internals.first, state }, rendered: first },
     get,
     set,
     getProvisionalState: get,

@@ -80,10 +80,7 @@ export const useShared = (shared, key) => {
     if (!held || held.source !== source) {
       if (first(source) !== read(source)) repairAfterHydration()
       const follow = createSubscriber((update) => watch(source, update))
-      const state = mutableStateOf(source, svelte)
-      held = { source, state, follow }
-      // `shared` may return a new wrapper each time. Then only this effect keeps its state alive.
-      createSubscriber(() => () => void state)()
+      held = { source, state: mutableStateOf(source, svelte), follow }
     }
     return held.state
   }

@@ -11,7 +11,7 @@
 export const contextOf = (node) => Object(node)[Symbol.for('conflux.context')]
 
 /**
- * What an extension may use of a node; `undefined` for a mock or a wrapper.
+ * What an extension may use of a node; `undefined` for any other value.
  * @type {(node: unknown) => NodeHost | undefined}
  */
 export const hostOf = (node) => contextOf(node)?.host

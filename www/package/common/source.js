@@ -7,7 +7,6 @@
 /**
  * @typedef {object} Internals
  * @property {SharedOptions<any>} options
- * @property {Pick<Shared<any>, 'get' | 'set' | 'subscribe'>} access The handle's own functions.
  * @property {{
  *   reject(error: ConfluxError, change: {}): void,
  *   listeners: { isEditing: boolean },
@@ -41,15 +40,6 @@ export const isShared = (value) => internalsOf(value) !== undefined
  * @param {any} value
  */
 export const isHistory = (value) => Boolean(value?.goTo)
-
-/**
- * Whether this is a document's handle, and not a wrapper or mock that reads or writes differently.
- * @param {any} source
- */
-export const isUnwrapped = (source) => {
-  const { get, set, subscribe } = Object(internalsOf(source)?.access)
-  return source.get === get && source.set === set && source.subscribe === subscribe
-}
 
 /**
  * When a document calls a listener, in the order of the calls. With `first`, it is called for each

@@ -2,7 +2,7 @@
 // `bind:value={card.title}` work. Each mutation is an edit of the document.
 //
 // All hooks of a document share one tree of branches, and each branch has one proxy.
-import { internalsOf, isUnwrapped, subscribeTo } from '../../common/source.js'
+import { internalsOf, subscribeTo } from '../../common/source.js'
 import { scopeOf } from '../../sync/data/item-identity.js'
 import { ABSENT, MutationWriter } from '../../sync/document/mutation-writer.js'
 import { Assignments } from './assignments.js'
@@ -30,8 +30,8 @@ import { trapsOf } from './traps.js'
 /** @type {(source: SharedSource<any>, reactivity: Reactivity) => MutableState} */
 export const mutableStateOf = (source, reactivity) => {
   const { document = source, rendered } = internalsOf(source) ?? {}
-  // A wrapper may read or write differently. On a server, each first view is another request's.
-  const owner = !isUnwrapped(source) || (rendered && !globalThis.document) ? source : document
+  // On a server, each first view is another request's.
+  const owner = rendered && !globalThis.document ? source : document
   const state = reactivity.states.get(owner) ?? new MutableState(source, reactivity)
   reactivity.states.set(owner, state)
   if (rendered) state.source = source

@@ -96,26 +96,9 @@ export const createHandle = (options, loadEngine) => {
   const open = () => void (opensItself && (release ??= document.retain(handle)))
   queueMicrotask(open)
 
-  /** @type {Pick<Shared<any>, 'get' | 'set' | 'subscribe'>} */
-  const access = {
-    get: () => document.state,
-    /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
-    set(keyOrChanges, value) {
-      if (isOnServer) throw onServer()
-      document.edit((state) => changesOf(document, state, keyOrChanges, value))
-    },
-    subscribe(callback) {
-      if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
-      const listener = () => callback()
-      // On a server the document never changes, and each request would leave a listener behind.
-      if (!isOnServer) document.listeners.add(listener, Reflect.get(callback, TIMING) ?? 'write')
-      return () => document.listeners.delete(listener)
-    },
-  }
   /** @type {Internals} */
   const internals = {
     options,
-    access,
     document,
     first: { state: options.initial ?? {}, status: FIRST_STATUS },
     own() {
@@ -131,8 +114,20 @@ export const createHandle = (options, loadEngine) => {
   /** @type {Shared<any>} */
   const shared = {
     // `__v_skip` keeps Vue from making the handle reactive when the app puts it into a `ref`.
-    ...{ [INTERNALS]: internals, __v_skip: true },
-    ...access,
+    ...{ __v_skip: true },
+    get: () => document.state,
+    /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
+    set(keyOrChanges, value) {
+      if (isOnServer) throw onServer()
+      document.edit((state) => changesOf(document, state, keyOrChanges, value))
+    },
+    subscribe(callback) {
+      if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
+      const listener = () => callback()
+      // On a server the document never changes, and each request would leave a listener behind.
+      if (!isOnServer) document.listeners.add(listener, Reflect.get(callback, TIMING) ?? 'write')
+      return () => document.listeners.delete(listener)
+    },
     getProvisionalState: () => document.state,
     getState: () =>
       document.firstView?.stored ?? document.connection?.committed() ?? document.initial,
@@ -200,5 +195,6 @@ export const createHandle = (options, loadEngine) => {
       document.forget()
     },
   }
-  return shared
+  // Not enumerable, so that `{ ...board, set() {} }` is refused, and does not pass for the document.
+  return Object.defineProperty(shared, INTERNALS, { value: internals, writable: true })
 }

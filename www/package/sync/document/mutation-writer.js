@@ -1,7 +1,7 @@
 // Saves the mutations of Vue's and Svelte's `useShared`, and keeps a loop of them linear. Each new
 // version of a list is a copy of it, so a handler's later writes are only staged: the document
 // builds one version for all of them when somebody reads its state, or at the end of the handler.
-import { internalsOf, isUnwrapped } from '../../common/source.js'
+import { internalsOf } from '../../common/source.js'
 import { pick, shallowCopy } from '../data/values.js'
 import { DATA } from '../data/without-proxies.js'
 
@@ -79,7 +79,7 @@ export class MutationWriter {
     if (this.#count++ === 0) queueMicrotask(() => this.#endHandler())
     // An attached store must show the write at once, and `undefined` must become the key's default.
     const mustSet = document?.attachments.has(key) || (branch === root && after(key) === undefined)
-    if (this.#count > UNSTAGED && !mustSet && isUnwrapped(source) && document?.canStage(write)) {
+    if (this.#count > UNSTAGED && !mustSet && document?.canStage(write)) {
       this.#keys.add(key)
       return document.stage(this.#take)
     }

@@ -470,7 +470,7 @@ export class SharedDocument {
       this.reject(closed(), { dropped: defaultsOf(changes) })
       return false
     }
-    this.firstView?.noteEdit(before)
+    if (this.firstView) this.firstView.isEdited = true
     this.state = withDefaults({ ...before, ...changes }, this.defaults)
     if (!this.#held) this.#send(before, changes, isStaged)
     return true

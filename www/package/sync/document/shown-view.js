@@ -27,14 +27,6 @@ export class ShownView {
   isEdited = false
   /** The page has done something that the view does not show. */
   isIncomplete = false
-  /**
-   * If the first edit bypasses `withFirstView`, this is the state before it until its handler has
-   * ended. That handler's other edits may have been computed from rendered values.
-   * @type {Slices | undefined}
-   */
-  beforeHandler
-  /** True during `edit`. */
-  #isEditing = false
 
   /** @param {SharedDocument} document */
   constructor(document) {
@@ -68,51 +60,5 @@ export class ShownView {
   #replace(values) {
     this.isIncomplete ||= this.#document.status.pending > 0
     return this.#document.showFirst(this, values)
-  }
-
-  /**
-   * Called by the document.
-   * @param {Slices} before
-   */
-  noteEdit(before) {
-    const isFirst = !this.isEdited
-    this.isEdited = true
-    if (!isFirst || this.#isEditing) return
-    this.beforeHandler = before
-    queueMicrotask(() => {
-      const hasLagged = this.beforeHandler && this.#document.firstView === this
-      this.beforeHandler = undefined
-      if (hasLagged) this.#document.showFirst(this, {})
-    })
-  }
-
-  /**
-   * Returns to an earlier state until the handler has ended. The keys that it has not edited again
-   * then get their values back.
-   * @param {Slices} before
-   */
-  #hideEditsSince(before) {
-    const document = this.#document
-    const edited = Object.entries(document.state).filter(
-      ([key, value]) => value !== before[key] && !this.#isLocal(key),
-    )
-    this.#replace(Object.fromEntries(Object.entries(before).filter(([key]) => !this.#isLocal(key))))
-    queueMicrotask(() => {
-      document.collect()
-      const hidden = edited.filter(([key]) => document.state[key] === before[key])
-      if (document.firstView === this) document.showFirst(this, Object.fromEntries(hidden))
-    })
-  }
-
-  /** @param {() => void} set Makes an edit through `withFirstView`. */
-  edit(set) {
-    if (this.beforeHandler) this.#hideEditsSince(this.beforeHandler)
-    this.beforeHandler = undefined
-    this.#isEditing = true
-    try {
-      set()
-    } finally {
-      this.#isEditing = false
-    }
   }
 }

@@ -100,6 +100,8 @@ export const expandShared = (options, warn) => {
     throw invalid(
       `\`shared\` must be the result or the options of createShared(), and is ${describe(shared)}`,
     )
+  if ('subscribe' in shared)
+    throw invalid('`shared` is a copy of a document, and lacks its rules: pass the document itself')
   if (rest.reduce) throw invalid('a document has its own reducer: remove `reduce` beside `shared`')
   const twice = ['validate', 'migrate'].find(
     (name) => rest[name] && shared[name] && rest[name] !== shared[name],
