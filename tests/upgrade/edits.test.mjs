@@ -207,6 +207,12 @@ it('both builds judge and apply the costliest changes alike', () => {
   }
 })
 
+/** 0.5.0 reports dropped items with the `null`s that pad them. No reducer reads a report. */
+const unpad = ({ value, ...report }) => ({
+  ...report,
+  value: Array.isArray(value) ? value.filter((item) => item !== null) : value,
+})
+
 it('both judges give hand-written edits the same verdict', () => {
   const row = (id) => ({ id, sub: [{ id: 's', sub: ['x', { n: 1 }] }, { sub: [] }] })
   const doc = { a: ['a0', 'a1', 'a2'].map(row), b: [row('b0'), { sub: [] }], tags: ['x', 'y'] }
@@ -224,7 +230,9 @@ it('both judges give hand-written edits the same verdict', () => {
   const load = { type, label: 'load', isLoad: true, changes: { doc: { value: doc } } }
   const judge = ({ methods, reduce }, state, change) => {
     const action = methods.dispatch.call({ getProvisionalState: () => state }, change)
-    return { action, state: reduce(state, action) }
+    const reports = ['dropped', 'missed'].filter((name) => action[name])
+    const unpadded = Object.fromEntries(reports.map((name) => [name, action[name].map(unpad)]))
+    return { action: { ...action, ...unpadded }, state: reduce(state, action) }
   }
   const seen = new Set()
   for (let seed = 15 * FIRST; seed < 15 * (FIRST + seeds.length); seed++) {

@@ -36,10 +36,19 @@ export const needsInferredHint = (cell) => {
   return !isId(id) || needsInferredHint(parent)
 }
 
+/**
+ * The values of new items, without the `null`s that pad a positional list up to one of them.
+ * @param {import('./operations.js').Add['items']} items
+ */
+const withoutPadding = (items) =>
+  items
+    .filter(([key, item], i) => item !== null || items[i + 1]?.[0] !== Number(key) + 1)
+    .map(([, item]) => item)
+
 /** @type {(edit: Edit) => Dropped} */
 export const describe = (edit) => {
   const path = readable(edit.path)
-  if (edit.op === 'add') return { path, value: edit.items.map(([, item]) => item) }
+  if (edit.op === 'add') return { path, value: withoutPadding(edit.items) }
   if (edit.op === 'splice') return { path, value: edit.text, string: edit.path }
   if (edit.op === 'delta') return { path, value: edit.delta, string: edit.path }
   if (edit.op === 'text') return { path, value: insertedBy(edit) }

@@ -15,7 +15,7 @@ import { LongValues } from './long-values.js'
 import { judgeEdits } from './merge-judge.js'
 import { baseOf } from './merge-state.js'
 import { Editor, countEdit } from './operations.js'
-import { appendsNull, guardPadding } from './padding.js'
+import { appendsNull } from './padding.js'
 import { joinRuns } from './runs.js'
 import { suggestRule } from './suggestions.js'
 import { editOfCurrent, typingIn } from './text-edits.js'
@@ -40,11 +40,6 @@ import { UnsavedWork } from './unsaved-work.js'
  * them all again.
  */
 const MAX_FOLDED_STEPS = 50
-/**
- * Guarding its padding makes a change larger, and only the judge of an earlier release needs that.
- * So it is done only if the result takes at most this share of `maxActionBytes`.
- */
-const MAX_SPLIT_SHARE = 1 / 16
 
 /** @param {Edit[]} edits */
 const bytesOf = (edits) => jsonBytes(joinRuns(edits))
@@ -311,19 +306,14 @@ export class MergeWriter {
       const [form, settle] = cell ? this.#prepare(edit, cell, context) : [edit]
       /** @type {Edit} */
       const sent = cell && needsInferredHint(cell) ? { ...form, isInferred: true } : form
-      const split = cell ? guardPadding(sent, cell) : [sent]
       this.unsaved?.note(edit, this.#draft)
       // Apply a text edit to the current revision, because the page may have more pending edits
       // than the history keeps.
       editor.apply(cell && edit.op === 'text' ? editOfCurrent(cell, edit) : edit)
-      return { sent, split, settle }
+      return { sent, settle }
     })
     const names = [...new Set(pathsOf(edits).map(([name]) => `${name}`))]
-    const [whole, split] = [prepared.map(({ sent }) => sent), prepared.flatMap((it) => it.split)]
-    const maySplit =
-      split.length > whole.length &&
-      bytesOf(split) <= (context.maxBytes ?? Infinity) * MAX_SPLIT_SHARE
-    const packed = joinRuns(maySplit ? split : whole)
+    const packed = joinRuns(prepared.map(({ sent }) => sent))
     const onSettled = () => prepared.splice(0).forEach(({ settle }) => settle?.())
     this.#newest = state && { edits: packed, state }
     this.#settleNewest = onSettled

@@ -3,8 +3,8 @@
 // merges an appended item into one that exists by then, like any other value.
 //
 // Padding is a `null`, or a row of nothing else, that is appended before a value. The judge
-// recognizes it in any page's edit (`fitPadding`). For the judge of an earlier release, the page
-// also sends it in guarded edits of its own (`guardPadding`).
+// recognizes it in any page's edit (`fitPadding`). Pages of 0.5.0 send it in guarded edits of their
+// own, which their journals may still hold (`isOnlyPadding`).
 import { checkDeadline } from '../../common/deadline.js'
 import { idName, isWhole } from '../data/scope.js'
 import { map, own } from '../data/values.js'
@@ -140,56 +140,6 @@ export const fitPadding = (edit, draft) => {
  */
 export const isOnlyPadding = (edit) =>
   edit.op === 'add' && Boolean(edit.isGuarded) && edit.items.every(([, value]) => value === null)
-
-/**
- * An edit for each new item of a positional list, followed by those for the padded lists inside.
- * @type {(list: Cell, items: readonly Cell[], isPadding?: boolean) => Add[]}
- */
-const addsFor = (list, items, isPadding = false) => {
-  const { path } = list
-  const padding = paddingAmong(list, items, isPadding)
-  /** @type {Add[][]} */
-  const inner = []
-  /** @type {Add[]} */
-  const adds = items.map((item, i) => ({
-    op: 'add',
-    path,
-    items: [[item.key, withoutPaddedLists(item, inner, padding[i])]],
-    ...(item.key !== 0 && { after: Number(item.key) - 1 }),
-    ...(padding[i] && item.value === null && { isGuarded: true }),
-  }))
-  return [...adds, ...inner.flat()]
-}
-
-/**
- * A new value in which each list with padding is empty. `later` gets the edits that fill them.
- * @type {(cell: Cell, later: Add[][], isPadding?: boolean) => unknown}
- */
-const withoutPaddedLists = (cell, later, isPadding) => {
-  const { value, scope } = cell
-  if (isWhole(value, scope) || cell.isKeyed || !mayHavePadding(cell)) return value
-  if (cell.isObject) return map(value, (_, key) => withoutPaddedLists(cell.field(key), later))
-  const adds = addsFor(cell, cell.items, isPadding)
-  if (!adds.some(hasGuard)) return value
-  later.push(adds)
-  return []
-}
-
-/**
- * Splits an edit that is about to be applied to `cell`, so that its padding is guarded.
- * @type {(edit: Edit, cell: Cell) => Edit[]}
- */
-export const guardPadding = (edit, cell) => {
-  if (!creates(edit) || hasGuard(edit) || !mayHavePadding(cell)) return [edit]
-  /** @type {Add[][]} */
-  const later = []
-  if (edit.op === 'set') {
-    const value = withoutPaddedLists(valueOf(cell, edit), later)
-    return [{ ...edit, value }, ...later.flat()]
-  }
-  const adds = cell.isPositional ? addsFor(cell, itemsOf(cell, edit)) : []
-  return adds.some(hasGuard) ? adds : [edit]
-}
 
 /**
  * Whether new items, or a positional list inside them, end with a `null` that is no padding.
