@@ -12,7 +12,7 @@ import { hasCachedCopy } from './cached-copy.mjs'
 import { startConnection } from './connection.mjs'
 import { openModule } from './framework-page.mjs'
 import { serve } from './static.mjs'
-import { launch, leftOut, openContext, openPage } from './support.mjs'
+import { launch, openContext, openPage } from './support.mjs'
 
 const browser = await launch()
 after(() => browser.close())

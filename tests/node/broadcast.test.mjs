@@ -1,4 +1,4 @@
-// `node.broadcast` and its event, on each kind of cluster that Node.js has, and beside older releases.
+// `node.broadcast` and its event, on each kind of cluster that Node.js has.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import WebSocket from 'ws'

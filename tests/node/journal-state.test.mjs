@@ -10,7 +10,7 @@ const { transition } = await import(pathToFileURL(path.join(modulesDir, 'journal
 const OWN = ['own', 'suspended']
 const LOADED = ['followed', 'assisted', 'taken']
 const STATES = [...OWN, ...LOADED, 'elsewhere', 'skipped']
-const FLAGS = ['isLocked', 'comesFirst', 'hasPassed', 'hasStalled', 'isFenced']
+const FLAGS = ['isLocked', 'comesFirst', 'hasPassed', 'hasStalled']
 const SIGHTS = ['missing', 'empty', 'foreign', 'newer', 'work'].flatMap((content) =>
   Array.from({ length: 2 ** FLAGS.length }, (_, bits) => ({
     type: 'scan',
@@ -107,10 +107,10 @@ rule(
   ({ to, effect }) => to === 'elsewhere' && !effect,
 )
 rule(
-  'a page waits for a holder until that has passed it or has stalled, and assists only a fenced one',
+  'a page waits for a holder until that has passed it or has stalled, and then assists a stalled one',
   (step) => isWaiting(step) && step.content === 'work',
-  ({ to, hasPassed, hasStalled, isFenced }) => {
-    if (hasPassed || (hasStalled && !isFenced)) return to === 'elsewhere'
+  ({ to, hasPassed, hasStalled }) => {
+    if (hasPassed) return to === 'elsewhere'
     return to === (hasStalled ? 'assisted' : 'followed')
   },
 )

@@ -1,5 +1,5 @@
 // The judge runs no method for a page with an older app version, even before that page has seen the
-// migration. tests/browser/old-pages.test.mjs has tabs, `offline` and pages of an earlier release.
+// migration. tests/browser/old-pages.test.mjs has tabs and `offline`.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import WebSocket from 'ws'

@@ -108,8 +108,8 @@ export const MISTAKES = [
     failure: /overtakes/,
     conditions: { isRoom: true, offline: true, users: 'none', stalls: true },
     file: 'journal-state.js',
-    from: 'return isFenced ? ',
-    to: 'return false ? ',
+    from: "hasStalled ? ['assisted', 'load']",
+    to: "hasStalled ? ['elsewhere', 'watch']",
   },
   {
     name: 'frozen-copy-lock',

@@ -1,4 +1,4 @@
-// What release 65ffa68 has left in localStorage. tests/released runs that release itself.
+// What release 65ffa68 has left in localStorage. tests/released has a real outbox.
 import assert from 'node:assert/strict'
 import { KINDS, scenario } from './scene.mjs'
 import { RELAY_URL } from './tab.mjs'
@@ -30,15 +30,6 @@ export default [
     await store(scene, 'c', { age: 900 })
     const [first] = [await scene.open({}, 2_000), await scene.open({}, 2_000)]
     assert.deepEqual([first.saved, countOf(scene), scene.locks.names().length], ['abc', 0, 1])
-  }),
-
-  scenario("an open page sends a new record after its own page's turn", {}, async (scene) => {
-    const tab = await scene.open()
-    await store(scene, 'a')
-    await scene.pass(450)
-    assert.equal(tab.saved, '')
-    await scene.pass(1_000)
-    assert.equal(tab.saved, 'a')
   }),
 
   scenario('the outbox waits for a connection', {}, async (scene) => {

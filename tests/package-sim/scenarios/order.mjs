@@ -311,19 +311,6 @@ export default [
   ),
 
   scenario(
-    'offline: a stalled tab of an earlier release keeps its work',
-    KINDS.offline,
-    async (scene) => {
-      await (await scene.workOffline()).stall()
-      const [database] = scene.storage.existing().filter(({ name }) => name.includes(':queue:'))
-      database.stores.get('records').delete(scene.records.find(([, number]) => number === 0))
-      const second = await scene.open()
-      await second.add('c', {}, 10_000)
-      assert.deepEqual([second.saved, second.status.pending], ['ac', 0])
-    },
-  ),
-
-  scenario(
     "offline: a page that waits keeps a younger page's work behind",
     KINDS.offline,
     async (scene) => {

@@ -1,9 +1,7 @@
 // The editor's nodes and event handlers, shared by the components of all frameworks.
 import conflux from 'conflux-wasm'
 
-const { version, kind, hasLatest } = await (
-  await fetch('/deployment.json', { cache: 'no-store' })
-).json()
+const { version, kind } = await (await fetch('/deployment.json', { cache: 'no-store' })).json()
 const { user, url } = Object.fromEntries(new URLSearchParams(location.search))
 
 /**
@@ -56,13 +54,7 @@ export const open = (name) => {
   node.on('error', (error) => record(error))
   node.on('divergence', ({ message }) => record({ code: 'DIVERGED', message }))
   node.on('outdated', () => (app.isOutdated = true))
-  let isReady = false
-  node.ready.then(
-    () => (isReady = true),
-    () => {},
-  )
-  // Earlier releases have no `hasState`.
-  const hasState = () => node.status().hasState ?? (isReady || node.status().lastApplied > 0)
+  const hasState = () => node.status().hasState
   Object.assign(app, { node, name, hasState })
   return node
 }
@@ -88,11 +80,7 @@ export const handlers = (node) => {
   const write =
     (field) =>
     ({ target }) =>
-      perform(
-        'write',
-        [`${user}-${field}`, target.value],
-        hasLatest ? { latest: field, combine } : {},
-      )
+      perform('write', [`${user}-${field}`, target.value], { latest: field, combine })
   const add = () => perform('add', [`item${app.step}`])
   return {
     title: write('title'),

@@ -1,7 +1,7 @@
 // The entry `conflux-wasm/background`: work that belongs to documents that are no longer open.
 import { socketUrl } from '../common/address.js'
 import { drawSecret } from '../common/channel.js'
-import { fail, report } from '../common/errors.js'
+import { fail } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
 import { contextOf, hostOf } from '../common/host-of.js'
 import { beginLogin, readLogin } from '../common/login.js'
@@ -50,19 +50,6 @@ const endLogin = () => {
   return { id, hidden }
 }
 
-/**
- * A tab of an earlier release only announces its logout.
- * @param {MessageEvent} event
- */
-const handleMessage = ({ data }) => (data ? stopAll(data) : logOutHere().catch(report))
-
-/** @param {(id: string) => void} [announce] */
-const logOutHere = async (announce) => {
-  const { id, hidden } = hasStorage() ? endLogin() : { id: '', hidden: undefined }
-  announce?.(id)
-  await Promise.all([stopAll(id), hidden])
-}
-
 /** With cookies blocked, and outside of pages, nothing is stored. */
 const hasStorage = () => {
   try {
@@ -79,7 +66,8 @@ const hasStorage = () => {
 let tabs
 try {
   if (globalThis.document) {
-    tabs = Object.assign(new BroadcastChannel('conflux:logout'), { onmessage: handleMessage })
+    tabs = new BroadcastChannel('conflux:logout')
+    tabs.onmessage = ({ data }) => stopAll(data)
     // Tests with a simulated DOM must be able to exit.
     Object(tabs).unref?.()
   }
@@ -88,7 +76,11 @@ try {
 }
 
 /** @type {typeof api.logout} */
-export const logout = () => logOutHere((id) => tabs?.postMessage(id))
+export const logout = async () => {
+  const { id, hidden } = hasStorage() ? endLogin() : { id: '', hidden: undefined }
+  tabs?.postMessage(id)
+  await Promise.all([stopAll(id), hidden])
+}
 
 /** @type {typeof api.closeInBackground} */
 export const closeInBackground = async (node, options) => {

@@ -7,13 +7,6 @@ import { Database, done, within } from './database.js'
 /** @typedef {{ hard?: Uint8Array, snapshot?: Uint8Array, entries?: Uint8Array }} Batch */
 
 /**
- * The key by which owners with an earlier release are fenced off: those add and delete it with each
- * write.
- * @param {number} epoch
- */
-const fence = (epoch) => `fence:${epoch}`
-
-/**
  * Changes the first byte of a node's term and vote, which is the number of the format. Earlier
  * releases kept the log in another way, and must not run this node: they refuse a number that they
  * do not know.
@@ -138,7 +131,6 @@ export class NodeStore {
         const loaded = { ...record, epoch: record.epoch + 1 }
         this.#epoch = loaded.epoch
         meta.put(loaded, 'record')
-        meta.put(true, fence(record.epoch))
         if (hard) meta.put(mark(hard), 'hard')
         this.#fenceOff(log, keys, values)
         return { ...loaded, hard, snapshot, log: values }
@@ -169,7 +161,6 @@ export class NodeStore {
         if (!record) return true
         if (ifOwn && record.epoch !== this.#epoch) return false
         meta.clear()
-        for (let epoch = 1; epoch <= record.epoch; epoch++) meta.put(true, fence(epoch))
         this.#fenceOff(log, keys, values)
         this.#clear(log)
         return true

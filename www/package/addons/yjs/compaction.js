@@ -187,7 +187,7 @@ export const needsCompaction = (log, deleted) => {
 }
 
 /**
- * Changes whenever a judge has worked on a request. Judges of earlier releases do not.
+ * Changes whenever a judge has worked on a request.
  * @param {Log} log
  */
 export const progressOf = (log) =>

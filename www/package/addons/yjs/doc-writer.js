@@ -154,7 +154,7 @@ export class DocWriter {
       if (!unfinished(log)) this.deleted = 0
       const before = progressOf(log)
       await this.#perform(NO_CHANGE, { optimistic: false }).catch(() => {})
-      // The judge has refused, or is of an earlier release.
+      // The judge has refused.
       if (progressOf(current()) === before && needsCompaction(current(), 0)) this.stop()
       if (this.#compaction !== 'running') return
     }

@@ -20,7 +20,6 @@
  * @property {boolean} comesFirst Something that this page is about to send may depend on it.
  * @property {boolean} hasPassed Its holder has settled all that this page has of it.
  * @property {boolean} hasStalled This page has waited long enough for its holder.
- * @property {boolean} isFenced Its holder notices when another page writes it.
  */
 /**
  * - `suspend`: the page was frozen or cached, and is back.
@@ -78,7 +77,7 @@ const scanFree = ({ content }) => {
 }
 
 /** @type {(state: State, observation: Observation) => Step} */
-const scanLocked = (state, { content, comesFirst, hasPassed, hasStalled, isFenced }) => {
+const scanLocked = (state, { content, comesFirst, hasPassed, hasStalled }) => {
   // Its next write shows whether the holder is back.
   if (state === 'assisted') return [state]
   if (content === 'work' && comesFirst) return ['followed', 'load']
@@ -86,6 +85,5 @@ const scanLocked = (state, { content, comesFirst, hasPassed, hasStalled, isFence
   // A page's view of localStorage can lack a tail while its holder replaces it.
   if (content === 'missing') return hasStalled ? ['elsewhere', 'watch'] : [state]
   if (content !== 'work' || hasPassed) return ['elsewhere', 'watch']
-  if (!hasStalled) return [state]
-  return isFenced ? ['assisted', 'load'] : ['elsewhere', 'watch']
+  return hasStalled ? ['assisted', 'load'] : [state]
 }

@@ -66,7 +66,7 @@ export class Journals {
   }
 
   #listen() {
-    const { prefix, outbox } = this.set
+    const { prefix } = this.set
     const all = (jobs().journals ??= new Set()).add(this)
     const unwatch = watchLifeCycle({
       draft: () => this.writer.draftTail(),
@@ -74,7 +74,7 @@ export class Journals {
       resume: () => this.#return(),
       show: () => this.#handleShow(),
       login: (id) => this.logins.handleLogin(id),
-      stored: (key) => (key.startsWith(prefix) || key.startsWith(outbox)) && this.#look(),
+      stored: (key) => key.startsWith(prefix) && this.#look(),
     })
     return () => {
       all.delete(this)

@@ -26,12 +26,6 @@ import { readAll, removeTail } from './tails.js'
  */
 
 /**
- * A page of that release sends its record without asking if it gets the lock within 250 ms. Other
- * pages wait this long, in ms.
- */
-const GRACE = 500
-
-/**
  * @param {string} database
  * @param {string} secret
  */
@@ -104,9 +98,8 @@ const complete = (host, { user, version, performs, isSent }, isClaimed) =>
   })
 
 /**
- * Performs the outbox's records again, because they have no identity. Open tabs of that release may
- * do the same, so this follows their protocol. Resolves with whether a record has to be tried
- * later.
+ * Performs the outbox's records again, because they have no identity. Only the page that claims a
+ * record sends it. Resolves with whether a record has to be tried later.
  * @type {(host: JournalHost, journals: JournalSet, isCurrent: () => boolean) => Promise<boolean>}
  */
 export const recoverOutbox = async (host, { outbox, user }, isCurrent) => {
@@ -120,9 +113,7 @@ export const recoverOutbox = async (host, { outbox, user }, isCurrent) => {
     .sort((a, b) => a.performs[0].time - b.performs[0].time)
   let isPending = records.length > 0 && !canSend()
   for (const record of records.filter(isMine)) {
-    const written = Number(record.key.slice(outbox.length, outbox.length + 13))
-    const unlock =
-      canSend() && Math.abs(Date.now() - written) > GRACE && (await tryLock(record.key))
+    const unlock = canSend() && (await tryLock(record.key))
     const isClaimed = Boolean(unlock) && (await claim(outbox, record.key).catch(() => false))
     // A page that has claimed a record deletes it at once, unless it dies.
     const isDue =

@@ -61,7 +61,7 @@ export class LoadedJournal {
     this.stored = stored
     const stamped = () => {
       const { user, login } = journals.user.stamp
-      return { login, ...header, user: header.user ?? user, isLeft: true, isFenced: true }
+      return { login, ...header, user: header.user ?? user, isFenced: true }
     }
     this.#log = database ? storage.queues?.open(secret, stamped, last) : undefined
     this.tickets = calls.map((call) => this.#addTicket(reported(call), holder))

@@ -15,11 +15,10 @@ import { Database, OVER } from '../database.js'
  *   created?: number,
  *   epoch?: number,
  *   holder?: string,
- *   isLeft?: boolean,
  *   isFenced?: boolean,
  * }} Header
- *   Empty in an earlier release's log. `isLeft`: another page has taken it from its creator, which
- *   only earlier releases ask. `isFenced`: its holder's release checks the numbers.
+ *   Empty in an earlier release's log. Only tabs of 0.5.0 read `isFenced`: without it, they would not
+ *   send the work of a suspended tab.
  */
 /** @typedef {{ header: Header, last: number }} Head A log's header, and its last number. */
 /** @typedef {[secret: string, number: number, header?: string]} Key */

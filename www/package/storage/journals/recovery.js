@@ -322,7 +322,6 @@ export class Recovery {
       comesFirst,
       hasPassed: Boolean(loaded && stored && core.hasPassed(loaded.id, ...stored.bytes)),
       hasStalled: performance.now() - this.#waitingSince >= this.#patience,
-      isFenced: !database || Boolean(stored?.header.isFenced),
     }
     return [{ secret, observation, stored, calls, isValid }]
   }

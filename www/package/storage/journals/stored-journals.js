@@ -83,7 +83,7 @@ export class StoredJournals {
     const [database, header, last] = [this.#database, head?.header, head?.last ?? 0]
     if (!tail || (tail.database && tail.database !== database))
       return header && { secret, header, last, database }
-    const { user, login, ended, created, epoch, isFenced } = tail
+    const { user, login, ended, created, epoch } = tail
     return {
       secret,
       tail,
@@ -92,7 +92,6 @@ export class StoredJournals {
         login,
         ended,
         created,
-        isFenced,
         ...header,
         user: user ?? header?.user ?? null,
         epoch: epoch || header?.epoch,
