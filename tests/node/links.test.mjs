@@ -5,7 +5,7 @@ import path from 'node:path'
 import { it } from 'node:test'
 
 const inDocs = (await readdir('docs', { recursive: true })).filter((name) => name.endsWith('.md'))
-const pages = ['README.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md', 'www/examples/README.md', ...inDocs.map((name) => `docs/${name}`)]
+const pages = ['README.md', 'ARCHITECTURE.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'www/examples/README.md', ...inDocs.map((name) => `docs/${name}`)]
 
 /** The anchors of a page's headings, as GitHub makes them. */
 const anchors = async (page) => {

@@ -1,5 +1,4 @@
-// The `status` listeners of both releases that have a Yjs provider (docs/upgrading.md), and a
-// provider on a document.
+// The Yjs provider's events, and a provider on a document.
 import { createShared } from 'conflux-wasm/shared'
 import {
   ConfluxProvider,
