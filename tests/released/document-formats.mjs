@@ -6,8 +6,7 @@ import { cp, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { isDeepStrictEqual } from 'node:util'
-import { WebSocket, arguments_, load, relay } from './common.mjs'
+import { WebSocket, arguments_, check, checkSoon, key, load, relay } from './common.mjs'
 import * as app from './app.mjs'
 
 const { package: source, relay: program, in: at, make, modules = process.cwd() } = arguments_
@@ -31,7 +30,6 @@ const [
   { signToken },
 ] = await Promise.all(['peers', 'redux', 'yjs', 'collection', 'history', 'server'].map(entry))
 
-const key = 'a secret for these fixtures only, of more than 32 bytes'
 const [kept, data] = [join(at, 'document-data'), join(work, 'data')]
 await writeFile(join(work, 'key'), key)
 if (!make) await cp(kept, data, { recursive: true })
@@ -43,7 +41,7 @@ const running = await relay(
   '--auth-key',
   join(work, 'key'),
   '--history',
-  '3650',
+  '36500',
 )
 const token = (room, role = 'write') =>
   signToken({ key, room, sub: 'ann', role, claims: { history: true } })
@@ -65,10 +63,12 @@ const pause = (ms) => new Promise((done) => setTimeout(done, ms))
 
 const reducer = (state = { board: { cards: [], tags: [], title: '' } }, { type, change }) =>
   type === 'edit' ? { board: { ...state.board, ...change(state.board) } } : state
+// Patches were written by `sync` without `merge`, which only releases up to c293a28 have.
+const upgrade = make ? {} : { merge: true, version: 2 }
 const [ann, bob] = [0, 1].map(() =>
   Redux.legacy_createStore(
     reducer,
-    confluxEnhancer(conflux, { sync: ['board'], ...guest('sync') }),
+    confluxEnhancer(conflux, { sync: ['board'], ...upgrade, ...guest('sync') }),
   ),
 )
 const doc = new Y.Doc()
@@ -89,8 +89,8 @@ const settle = async () => {
 }
 await settle()
 
+const edit = (store, change) => store.dispatch({ type: 'edit', change })
 if (make) {
-  const edit = (store, change) => store.dispatch({ type: 'edit', change })
   edit(ann, () => ({
     cards: ['a', 'b', 'c'].map((id) => ({ id, text: id })),
     tags: ['red'],
@@ -124,17 +124,19 @@ if (make) {
   await settle()
 }
 
-let failures = 0
-const check = (what, found, expected) => {
-  const isRight = isDeepStrictEqual(found, expected)
-  failures += isRight ? 0 : 1
-  console.log(isRight ? 'ok  ' : 'FAIL', what, isRight ? '' : JSON.stringify(found))
-}
 const cards = [
   { id: 'c', text: 'edited' },
   { id: 'a', text: 'a' },
 ]
-check('sync patches', ann.getState().board, { cards, tags: ['red', 'blue'], title: 'Plan B' })
+const board = { cards, tags: ['red', 'blue'], title: 'Plan B' }
+await checkSoon('sync patches', () => ann.getState().board, board)
+if (!make) {
+  edit(ann, ({ cards: [c, a] }) => ({ cards: [{ ...a, text: 'more' }, c] }))
+  await checkSoon('one more edit', () => bob.getState().board, {
+    ...board,
+    cards: [{ id: 'a', text: 'more' }, cards[0]],
+  })
+}
 check('a Yjs document', doc.getText('body').toString(), '0123456789'.repeat(29))
 check(
   'a collection',
@@ -153,4 +155,4 @@ await Promise.all(nodes.map((node) => node.close()))
 await running.stop()
 if (make) await cp(data, kept, { recursive: true })
 await rm(work, { recursive: true, force: true })
-process.exit(failures ? 1 : 0)
+process.exit()

@@ -7,8 +7,7 @@ import { cp, mkdtemp, rm, symlink } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { isDeepStrictEqual, inspect } from 'node:util'
-import { WebSocket, arguments_, load } from './common.mjs'
+import { WebSocket, arguments_, check, key, load } from './common.mjs'
 
 const { package: source, relay: program, in: at, make, modules = process.cwd() } = arguments_
 process.env.CONFLUX_RELAY = program
@@ -21,16 +20,6 @@ const [{ createShared }, { createServer }] = await Promise.all(
   ['shared', 'server'].map((name) => import(pathToFileURL(join(folder, `${name}.js`)))),
 )
 
-let failures = 0
-const check = (what, found, expected) => {
-  const isRight = isDeepStrictEqual(found, expected)
-  failures += isRight ? 0 : 1
-  console.log(
-    isRight ? 'ok  ' : 'FAIL',
-    what,
-    isRight ? '' : inspect(found, { depth: 5, breakLength: Infinity }).slice(0, 500),
-  )
-}
 const keep = (data, name) => cp(data, join(at, 'method-data', name), { recursive: true })
 
 const rules = {
@@ -64,7 +53,6 @@ for (const name of make ? ['rested'] : ['rested', 'crashed']) {
     await cp(join(at, 'method-data', name), data, { recursive: true })
     execFileSync('chmod', ['-R', 'u+w', data])
   }
-  const key = 'a secret for these fixtures only, of more than 32 bytes'
   const server = await createServer({
     shared: rules,
     data,
@@ -123,4 +111,4 @@ for (const name of make ? ['rested'] : ['rested', 'crashed']) {
   if (make) await keep(data, 'rested')
 }
 await rm(work, { recursive: true, force: true })
-process.exit(failures ? 1 : 0)
+process.exit()

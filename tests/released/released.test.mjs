@@ -10,8 +10,10 @@ import { promisify } from 'node:util'
 import { needs } from '../needs.mjs'
 import { startPostgres } from '../node/postgres.mjs'
 import { packageDir } from '../node/support.mjs'
+import { cases } from './browser-cases.mjs'
 
 const here = path.dirname(fileURLToPath(import.meta.url))
+const BROWSER_CASES = [...Object.keys(cases), 'demo']
 
 /** The fixtures that each release has added, oldest first. Every later release has them too. */
 const ADDED = {
@@ -23,7 +25,11 @@ const ADDED = {
   '4dcc88e': ['server-data', 'files.room'],
   '802b3c9': ['shared-data/rested', 'shared-data/crashed', 'shared-data/sealed'],
   '430e2c1': ['method-data/rested', 'method-data/crashed'],
-  c293a28: [],
+  c293a28: [
+    ...BROWSER_CASES.map((name) => `browser-data/${name}`),
+    'service-data/sqlite',
+    'service-data/postgres.sql',
+  ],
 }
 const releases = Object.keys(ADDED)
 /** @param {string} release */
@@ -61,6 +67,12 @@ const check = async (script, release, more) => {
 let postgres
 after(() => postgres?.stop())
 
+const emptyDatabase = async () => {
+  postgres ??= await startPostgres()
+  await postgres.sql('DROP SCHEMA public CASCADE; CREATE SCHEMA public')
+  return postgres.url
+}
+
 for (const name of releases) {
   const has = (fixture) => fixturesOf(name).some((it) => it.startsWith(fixture))
 
@@ -75,10 +87,8 @@ for (const name of releases) {
     `opens the PostgreSQL tables and the offline queue of ${name}`,
     { skip: needs('chromium', 'postgres') },
     async () => {
-      postgres ??= await startPostgres()
-      await postgres.sql('DROP SCHEMA public CASCADE; CREATE SCHEMA public')
       assert.match(
-        await check('later-formats.mjs', name, { database: postgres.url }),
+        await check('later-formats.mjs', name, { database: await emptyDatabase() }),
         /^ok +postgres\.sql.*\nok +offline-queue\.json/m,
       )
     },
@@ -111,5 +121,21 @@ for (const name of releases) {
   if (!has('method-data')) continue
   it(`opens the texts and the results of methods of ${name}`, async () => {
     assert.match(await check('method-formats.mjs', name), /^ok +crashed: two more edits merge/m)
+  })
+
+  if (!has('browser-data')) continue
+  it(`opens what ${name} has stored in a browser`, { skip: needs('chromium') }, async () => {
+    const demo = path.resolve(process.env.CONFLUX_SITE)
+    const output = await check('browser-formats.mjs', name, { demo })
+    for (const it of BROWSER_CASES) assert.match(output, new RegExp(`^ok +${it},`, 'm'))
+  })
+
+  const title = `opens the wake-up time, files, profiles and copy of ${name}`
+  it(`${title} in SQLite`, async () => {
+    assert.match(await check('service-formats.mjs', name), /^ok +its copy/m)
+  })
+  it(`${title} in PostgreSQL`, { skip: needs('postgres') }, async () => {
+    const database = await emptyDatabase()
+    assert.match(await check('service-formats.mjs', name, { database }), /^ok +its copy/m)
   })
 }

@@ -6,8 +6,7 @@ import { cp, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { isDeepStrictEqual } from 'node:util'
-import { WebSocket, arguments_, load } from './common.mjs'
+import { WebSocket, arguments_, check, key, load } from './common.mjs'
 
 const { package: source, relay: program, in: at, make, modules = process.cwd() } = arguments_
 process.env.CONFLUX_RELAY = program
@@ -34,7 +33,7 @@ const rules = { sync: ['board'], merge: true }
 const server = await createServer({
   ...sharedOptions(rules),
   data,
-  key: 'a secret for these fixtures only, of more than 32 bytes',
+  key,
   relayArgs: ['--files', '100000000'],
   authorize: () => ({ sub: 'ann', role: 'write' }),
 })
@@ -90,12 +89,6 @@ if (make) {
   await settle()
 }
 
-let failures = 0
-const check = (what, found, expected) => {
-  const isRight = isDeepStrictEqual(found, expected)
-  failures += isRight ? 0 : 1
-  console.log(isRight ? 'ok  ' : 'FAIL', what, isRight ? '' : JSON.stringify(found).slice(0, 300))
-}
 const rows = ['zero', 'one', 'TWO'].map((n) => ({ n }))
 for (const room of make ? ['board'] : ['board', 'imported']) {
   const store = await open(room)
@@ -127,4 +120,4 @@ if (make) {
   await cp(data, kept, { recursive: true })
 }
 await rm(work, { recursive: true, force: true })
-process.exit(failures ? 1 : 0)
+process.exit()

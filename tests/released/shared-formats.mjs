@@ -8,8 +8,7 @@ import { cp, mkdtemp, rm, symlink } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { isDeepStrictEqual, inspect } from 'node:util'
-import { WebSocket, arguments_, load } from './common.mjs'
+import { WebSocket, arguments_, check, key, load } from './common.mjs'
 
 const { package: source, relay: program, in: at, make, modules = process.cwd() } = arguments_
 process.env.CONFLUX_RELAY = program
@@ -22,23 +21,12 @@ const [{ createShared }, { createServer }] = await Promise.all(
   ['shared', 'server'].map((name) => import(pathToFileURL(join(folder, `${name}.js`)))),
 )
 
-let failures = 0
-const check = (what, found, expected) => {
-  const isRight = isDeepStrictEqual(found, expected)
-  failures += isRight ? 0 : 1
-  console.log(
-    isRight ? 'ok  ' : 'FAIL',
-    what,
-    isRight ? '' : inspect(found, { depth: 5, breakLength: Infinity }).slice(0, 500),
-  )
-}
 const serve = async (name, options) => {
   const data = join(work, name)
   if (!make) {
     await cp(join(at, 'shared-data', name), data, { recursive: true })
     execFileSync('chmod', ['-R', 'u+w', data])
   }
-  const key = 'a secret for these fixtures only, of more than 32 bytes'
   const server = await createServer({
     ...options,
     data,
@@ -146,4 +134,4 @@ check('a sealed value', (await server.read('game', { as: { sub: 'ann' } })).view
 await server.close()
 if (make) await keep(data, 'sealed')
 await rm(work, { recursive: true, force: true })
-process.exit(failures ? 1 : 0)
+process.exit()
