@@ -1,14 +1,13 @@
 // Rooms whose app changes: what is stored at rest, and what follows a stop without that.
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
-import { readdirSync, statSync } from 'node:fs'
+import { cpSync, readdirSync, statSync } from 'node:fs'
 import { describe, it } from 'node:test'
-import WebSocket from 'ws'
 import { createStore } from 'zustand/vanilla'
 import { appOf } from '../app-life.mjs'
 import { needs } from '../needs.mjs'
 import { imported as conflux, until } from '../node/support.mjs'
-import { release } from '../releases.mjs'
+import * as words from '../released/app.mjs'
 import { block, entry } from './app-server.mjs'
 import { call, judgeToken, secured } from './backend.mjs'
 import { deploy, openPage, processSockets } from './builds.mjs'
@@ -18,8 +17,6 @@ import { eventually, folderWith, relay } from './support.mjs'
 
 const { openHistory } = await entry('history.js')
 const { shared } = await entry('zustand.js')
-
-const PREVIOUS = release('4dcc88e')
 
 const api = (server, route, more) => call(server, route, { token: judgeToken(), ...more })
 const stored = async (server, room) =>
@@ -185,28 +182,19 @@ describe('a replay with a changed reducer', { timeout: 120_000, concurrency: 2 }
     })
   }
 
-  for (const [where, args, { skip, relay: binary }] of [
-    ['in memory', ['--memory'], {}],
-    ['of 4dcc88e', [], PREVIOUS],
-  ]) {
-    it(
-      `changes nothing on a relay ${where}, which keeps no copy, and says so`,
-      { skip },
-      async (t) => {
-        const server = await secured(t, args, { binary })
-        await crash(t, server)
-        const [service, page] = [await deploy(t, server, { price: 2 }), openPage(t, server)]
-        const added = page.add(2)
-        await eventually(() => page.events.includes('NO_JUDGE'))
-        assert.match(`${codes(service)} ${service.reports[0].message}`, /^DIVERGED.*`version`/)
-        if (!binary) assert.ok((await server.metric('judge_failures_total')) > 0)
-        await service.close()
-        await deploy(t, server)
-        await added
-        assert.deepEqual(page.prices(), [1, 1])
-      },
-    )
-  }
+  it('changes nothing on a relay in memory, which keeps no copy, and says so', async (t) => {
+    const server = await secured(t, ['--memory'])
+    await crash(t, server)
+    const [service, page] = [await deploy(t, server, { price: 2 }), openPage(t, server)]
+    const added = page.add(2)
+    await eventually(() => page.events.includes('NO_JUDGE'))
+    assert.match(`${codes(service)} ${service.reports[0].message}`, /^DIVERGED.*`version`/)
+    assert.ok((await server.metric('judge_failures_total')) > 0)
+    await service.close()
+    await deploy(t, server)
+    await added
+    assert.deepEqual(page.prices(), [1, 1])
+  })
 
   it('keeps its copy in PostgreSQL too', { skip: needs('postgres', 'openssl') }, async (t) => {
     const database = ['--database', (await (await postgres(t)).database()).url]
@@ -275,39 +263,50 @@ describe('a replay with a changed reducer', { timeout: 120_000, concurrency: 2 }
     assert.deepEqual((await recover(t, server, { version: 2, price: 3 })).page.prices(), [1, 3])
   })
 
-  it(
-    'is not needed for the rooms of 4dcc88e, after the step in the docs',
-    { skip: PREVIOUS.skip },
-    async (t) => {
-      const old = await secured(t, [], { binary: PREVIOUS.relay })
-      const channel = {
-        name: 'websocket',
-        url: old.url,
-        room: 'doc-1',
-        token: judgeToken(),
-        WebSocket,
-      }
-      const judge = PREVIOUS.conflux({ ...appOf(), channel })
-      await judge.perform('send', [{ id: 1 }])
-      await judge.close()
-      await old.stop('SIGTERM')
+  /** A relay with the rooms that 4dcc88e has stored. Both end with actions. */
+  const withOldRooms = (t) => {
+    const data = folderWith()
+    cpSync(`${import.meta.dirname}/../released/4dcc88e/relay-data/data`, data, { recursive: true })
+    return secured(t, ['--data', data])
+  }
+  const oldApp = { methods: words.methods, reduce: words.reduce, migrate: (state) => state }
 
-      const server = await secured(t, [], { cwd: old.cwd })
-      const [service, lines] = [await deploy(t, server), []]
-      const step = new Function(
-        'server',
-        'console',
-        `return (async () => {${await block('upgrading', 'saveRooms')}})()`,
-      )
-      await step(service, { log: (line) => lines.push(line) })
-      await service.close()
-      const next = await recover(t, server, { version: 2, price: 2 })
-      assert.deepEqual(
-        [lines, next.page.prices(), codes(next.service)],
-        [['Saved 1 rooms'], [1, 2], []],
-      )
-    },
-  )
+  /** Deploys a version that writes new words in capitals. Returns the rooms' last two words. */
+  const addCapitals = async (t, server) => {
+    const reduce = (state, action) =>
+      words.reduce(state, action && { ...action, word: action.word.toUpperCase() })
+    const app = { ...oldApp, version: 2, reduce }
+    const [service, ends] = [await deploy(t, server, {}, { ...app, rooms: '*' }), []]
+    for (const room of ['board', 'small']) {
+      const page = openPage(t, server, {}, { ...app, room })
+      await page.perform('add', ['new'])
+      ends.push(page.getState().words.slice(-2).join())
+    }
+    return [ends, codes(service)]
+  }
+
+  it('changes the rooms of 4dcc88e, whose last states were not saved', async (t) => {
+    assert.deepEqual(await addCapitals(t, await withOldRooms(t)), [
+      ['FROM-A-PAGE,NEW', 'ONE,NEW'],
+      ['REPLAYED', 'REPLAYED'],
+    ])
+  })
+
+  it('is not needed for those rooms after the step in the docs', async (t) => {
+    const server = await withOldRooms(t)
+    const [service, lines] = [await deploy(t, server, {}, { ...oldApp, rooms: '*' }), []]
+    const step = new Function(
+      'server',
+      'console',
+      `return (async () => {${await block('upgrading', 'saveRooms')}})()`,
+    )
+    await step(service, { log: (line) => lines.push(line) })
+    await service.close()
+    assert.deepEqual(
+      [lines, await addCapitals(t, server)],
+      [['Saved 2 rooms'], [['from-a-page,NEW', 'one,NEW'], []]],
+    )
+  })
 
   it(
     'is avoided without postponing the expiry of a room',
