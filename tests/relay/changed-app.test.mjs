@@ -6,9 +6,9 @@ import { describe, it } from 'node:test'
 import { createStore } from 'zustand/vanilla'
 import { appOf } from '../app-life.mjs'
 import { needs } from '../needs.mjs'
-import { imported as conflux, until } from '../node/support.mjs'
+import { imported as conflux, snippets, until } from '../node/support.mjs'
 import * as words from '../released/app.mjs'
-import { block, entry } from './app-server.mjs'
+import { entry } from './app-server.mjs'
 import { call, judgeToken, secured } from './backend.mjs'
 import { deploy, openPage, processSockets } from './builds.mjs'
 import { postgres } from './servers.mjs'
@@ -292,14 +292,11 @@ describe('a replay with a changed reducer', { timeout: 120_000, concurrency: 2 }
     ])
   })
 
-  it('is not needed for those rooms after the step in the docs', async (t) => {
+  it('is not needed for those rooms after the step in the changelog', async (t) => {
     const server = await withOldRooms(t)
     const [service, lines] = [await deploy(t, server, {}, { ...oldApp, rooms: '*' }), []]
-    const step = new Function(
-      'server',
-      'console',
-      `return (async () => {${await block('upgrading', 'saveRooms')}})()`,
-    )
+    const { code } = (await snippets('CHANGELOG.md')).find((it) => it.code.includes('saveRooms'))
+    const step = new Function('server', 'console', `return (async () => {${code}})()`)
     await step(service, { log: (line) => lines.push(line) })
     await service.close()
     assert.deepEqual(
