@@ -14,10 +14,6 @@
 //! **Pauses** between attempts grow until a connection has been of use. Most of each is random, so that
 //! not all pages come back at the same moment. A perform or a call of `reconnect()` shortens the pause,
 //! but attempts stay some time apart.
-//!
-//! **Why the relay does not speak up by itself.** Then silence would mean nothing with an earlier
-//! relay, and a page would need a second way to find out. Every relay has an answer for whoever
-//! asks: a notice, a confirmation, or what a node of a cluster has sent to itself.
 
 use rand::{RngExt, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
@@ -34,8 +30,6 @@ const MAX_UNANSWERED: Time = 4_000;
 const ANSWER: Time = 4_000;
 /// The same when there is reason for doubt: after a sleep, or with another network.
 const QUICK_ANSWER: Time = 2_000;
-/// Relays of earlier releases answer behind large messages, which count only when they are whole.
-const OLD_ANSWER: Time = 12_000;
 /// A timer is late if it fires so much after its time, in ms.
 const LATE: Time = 1_000;
 /// A connection that has lasted so long was of use, in ms.
@@ -118,8 +112,6 @@ pub struct Connection {
     rng: Xoshiro256PlusPlus,
     /// Each connection needs a token, which a function gives.
     has_tokens: bool,
-    /// The relay answers at once, whatever it sends.
-    is_prompt: bool,
     state: State,
     /// How many attempts there were since a connection was of use.
     attempts: u32,
@@ -139,7 +131,6 @@ impl Connection {
         Self {
             rng: Xoshiro256PlusPlus::seed_from_u64(seed),
             has_tokens,
-            is_prompt: false,
             state: State::Idle,
             attempts: 0,
             refusals: 0,
@@ -237,7 +228,6 @@ impl Connection {
     /// The connection is open, which does not mean that the relay has let this node in.
     pub fn opened(&mut self, now: Time) {
         if matches!(self.state, State::Connecting { .. }) {
-            self.is_prompt = false;
             self.state = State::Open(Open {
                 since: now,
                 is_heard: false,
@@ -248,9 +238,8 @@ impl Connection {
         }
     }
 
-    /// Something has arrived. `is_prompt`: it shows that the relay answers at once, whatever it sends.
-    pub fn heard(&mut self, now: Time, is_prompt: bool) {
-        self.is_prompt |= is_prompt;
+    /// Something has arrived.
+    pub fn heard(&mut self, now: Time) {
         if let State::Open(open) = &mut self.state {
             (open.is_heard, open.is_asked, open.was_late) = (true, false, false);
             open.until = now + MAX_SILENCE;
@@ -345,14 +334,7 @@ impl Connection {
                     actions.push(Action::Drop);
                     actions.extend(self.ended(now, End::Lost));
                 } else {
-                    let time = match (is_late, self.is_prompt) {
-                        (true, _) => QUICK_ANSWER,
-                        (_, true) => ANSWER,
-                        // It has said nothing at all yet, and begins with something small.
-                        (_, false) if !open.is_heard => ANSWER,
-                        (_, false) => OLD_ANSWER,
-                    };
-                    let until = now + time;
+                    let until = now + if is_late { QUICK_ANSWER } else { ANSWER };
                     self.state =
                         State::Open(Open { until, is_asked: true, was_late: is_late, ..open });
                     actions.push(Action::Ask);

@@ -23,8 +23,6 @@ pub(crate) struct Node {
     pub(crate) client: Option<u64>,
     /// Whether this client was connected before.
     pub(crate) is_back: bool,
-    /// Whether it understands the relay's notices: see [`crate::socket`].
-    pub(crate) notices: bool,
 }
 
 /// A node that is connected.
@@ -133,9 +131,8 @@ impl Clusters {
     /// example because a computer was asleep, does not take the place of another one that came in the
     /// meantime: the cluster has taken that one in.
     pub(crate) fn enter(self: &Arc<Self>, permit: &Permit, node: Node) -> (Connection, Wakeups) {
-        let Node { room, id, client, is_back, notices } = node;
-        let protocol = if notices { Protocol::Notices } else { Protocol::Frames };
-        let (outbox, wakeups) = Outbox::new(self.max_queue, permit.serial, protocol);
+        let Node { room, id, client, is_back } = node;
+        let (outbox, wakeups) = Outbox::new(self.max_queue, permit.serial, Protocol::Pieces);
         let mut clusters = lock(&self.by_room);
         let entries = clusters.entry(room.clone()).or_default();
         let other = entries.get(&id);

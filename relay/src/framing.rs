@@ -1,4 +1,4 @@
-//! Converts between frames and WebSocket messages, in the [`Protocol`] that a client understands.
+//! Converts between frames and WebSocket messages, in the [`Protocol`] of a socket.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use tokio::time::Instant;
 
 use crate::queue::{CloseReason, OutQueue, Protocol};
 
-/// Without flow control: the largest piece of a frame, in bytes.
+/// The largest piece of a cluster's frame, in bytes.
 pub(crate) const PIECE: usize = 64 << 10;
 
 /// The reason for closing a socket that sends something unreadable.
@@ -76,7 +76,7 @@ impl Framing {
             return Some(vec![Message::Binary(Bytes::from_owner(message))]);
         }
         let frame = Bytes::from_owner(queue.pop(Lane::Ordered)?.bytes().clone());
-        if queue.protocol == Protocol::Frames || frame.len() <= PIECE {
+        if frame.len() <= PIECE {
             return Some(vec![Message::Binary(frame)]);
         }
         let pieces = frame.chunks(PIECE).map(|piece| Message::Binary(frame.slice_ref(piece)));

@@ -31,7 +31,7 @@ struct JoinQuery {
     client: Option<u64>,
     /// Present if this client was connected before.
     back: Option<String>,
-    /// Present if a node understands notices. Guests say so in their first message.
+    /// A node of a cluster must say that it understands notices: see [`crate::socket`].
     notices: Option<String>,
     /// See [`Admission::is_service`].
     service: Option<String>,
@@ -210,7 +210,10 @@ fn admit(
     if is_full {
         return Err((StatusCode::TOO_MANY_REQUESTS, full));
     }
-    let (is_back, notices) = (query.back.is_some(), query.notices.is_some());
-    let node = Node { room, id, client: query.client, is_back, notices };
+    if query.notices.is_none() {
+        let why = "the relay no longer serves this version of Conflux: update the node";
+        return Err((StatusCode::BAD_REQUEST, why.into()));
+    }
+    let node = Node { room, id, client: query.client, is_back: query.back.is_some() };
     Ok(Entrance::Cluster { permit, node })
 }

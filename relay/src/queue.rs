@@ -6,14 +6,14 @@ use conflux::flow::{Frame, Lane, Queue, Side};
 pub(crate) use conflux::room::service::CloseReason;
 use tokio::sync::{Notify, mpsc};
 
-/// What a client understands. Each includes the ones before it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// How frames reach a client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Protocol {
-    /// Whole frames only.
+    /// Whole and in order, to a guest inside the relay.
     Frames,
-    /// See [`crate::socket`].
-    Notices,
-    /// See [`conflux::flow`].
+    /// In order and large ones in pieces, to a node of a cluster: see [`crate::socket`].
+    Pieces,
+    /// In lanes, to a guest's socket: see [`conflux::flow`].
     Flow,
 }
 
@@ -110,7 +110,7 @@ impl Outbox {
         waiting.largest = waiting.largest.max(frame.bytes().len());
         let was_empty = match self.queue.protocol {
             Protocol::Flow => waiting.frames.push(frame),
-            Protocol::Frames | Protocol::Notices => waiting.frames.push_ordered(frame),
+            Protocol::Frames | Protocol::Pieces => waiting.frames.push_ordered(frame),
         };
         if waiting.frames.bytes() > self.max.saturating_add(waiting.largest) {
             self.queue.close(CloseReason::TooSlow);

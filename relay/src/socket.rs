@@ -1,7 +1,7 @@
 //! Serves a socket, of a node or of a guest: reads, writes, pings, and closes it with a reason.
 //!
-//! **Notices.** Clients and the relay also exchange text in JSON, if the client says at its start that it
-//! understands that; earlier releases do not. With `{"max": N}` the relay says how many bytes a message may
+//! **Notices.** Clients and the relay also exchange text in JSON.
+//! With `{"max": N}` the relay says how many bytes a message may
 //! have. `{"pieces": N}` precedes a message that comes in N pieces: proxies have limits of their own, and
 //! a browser hands out whole messages only, so a large one on a slow line looks like a dead line. With `{}`
 //! a client asks whether the relay is still there, which answers with the first notice. In a room that notice
@@ -10,7 +10,7 @@
 //! If it has `"mayJudge": true`, the guest can send `{"copy": true}`. The relay then copies the room,
 //! and its next notice has `"copy": {"number": N}` or `"copy": {"failure": TEXT}`.
 //! With `{"renew": true}` the relay asks for a new `{"token": JWT}`.
-//! A guest that has offered flow control finds `"flow": true` in the first notice. Both sides then use
+//! A guest finds `"flow": true` in the first notice. Both sides then use
 //! segments ([`conflux::flow`]) instead of pieces.
 //!
 //! **The limit comes first.** A guest is told it before it enters, so it makes nothing larger
@@ -92,20 +92,16 @@ pub(crate) async fn serve(
 ) -> (WebSocket, End) {
     let (mut sink, mut stream) = socket.split();
     let timeout = relay.options.idle_timeout;
-    let notices = queue.protocol >= Protocol::Notices;
     let line = Line {
         relay,
         queue,
         max: visit.max(),
-        notices,
         framing: Mutex::new(Framing::new(queue.protocol, visit.max())),
         received: Notify::new(),
         asked: Notify::new(),
         life: Life { timeout, until: Mutex::new(Instant::now() + timeout) },
     };
-    if notices {
-        line.asked.notify_one();
-    }
+    line.asked.notify_one();
     let mut stopping = relay.stopping.clone();
     let end = tokio::select! {
         biased;
@@ -183,8 +179,6 @@ struct Line<'a> {
     queue: &'a OutQueue,
     /// How many bytes a message may have.
     max: usize,
-    /// The client understands notices.
-    notices: bool,
     framing: Mutex<Framing>,
     /// An acknowledgement is due, or one has arrived and may have opened the window.
     received: Notify,
@@ -214,9 +208,9 @@ impl Line<'_> {
             let bytes = match message {
                 Message::Binary(bytes) => bytes,
                 Message::Text(text) => {
-                    let why = "text frames are not supported: send binary frames";
-                    let notice = self.notices.then(|| serde_json::from_str::<Notice>(&text).ok());
-                    let notice = notice.flatten().ok_or(Some(CloseReason::BadFrame(why)))?;
+                    let why = "a text frame must be a notice in JSON: send binary frames";
+                    let notice = serde_json::from_str::<Notice>(&text);
+                    let notice = notice.map_err(|_| Some(CloseReason::BadFrame(why)))?;
                     if notice.copy {
                         visit.keep_copy().await;
                     }
@@ -265,7 +259,7 @@ impl Line<'_> {
                     }
                     sink.feed(Message::text(greeting.to_string())).await?;
                 }
-                () = visit.renewal_due(), if self.notices => {
+                () = visit.renewal_due() => {
                     sink.feed(Message::text(r#"{"renew":true}"#)).await?;
                 }
                 _ = pings.tick() => sink.feed(Message::Ping(Bytes::new())).await?,

@@ -103,7 +103,7 @@ async fn only_allowed_origins_can_connect() {
         assert!(relay.try_join("room=r&id=a", origin).await.is_ok(), "{origin:?}");
     }
     // A host name that an attacker made resolve to this machine is not the relay's own.
-    let url = format!("ws://{}/ws?room=r&id=a", relay.address);
+    let url = format!("ws://{}/ws?room=r&id=a&notices=1", relay.address);
     let mut rebound = url.into_client_request().expect("a request");
     rebound.headers_mut().insert("host", "evil.example:80".parse().expect("a header"));
     rebound.headers_mut().insert("origin", "http://evil.example:80".parse().expect("a header"));
@@ -284,37 +284,37 @@ async fn hear(socket: &mut Socket) -> Message {
 }
 
 #[tokio::test]
-async fn who_understands_notices_hears_the_limit_and_gets_and_sends_large_frames_in_pieces() {
+async fn a_node_hears_the_limit_and_gets_and_sends_large_frames_in_pieces() {
     let relay = Relay::start(&[]);
-    let new = relay.try_join("room=r&id=new&notices=1", None).await;
-    let (mut new, mut old) = (new.expect("it lets us in"), relay.join("r", "old").await);
+    let (mut a, mut b) = (relay.join("r", "a").await, relay.join("r", "b").await);
     let max = Message::text(format!("{{\"max\":{MAX_ENVELOPE}}}"));
-    assert_eq!(hear(&mut new).await, max);
-    new.send(Message::text("{}")).await.expect("sent");
-    assert_eq!(hear(&mut new).await, max, "it answers");
+    assert_eq!(hear(&mut a).await, max);
+    a.send(Message::text("{}")).await.expect("sent");
+    assert_eq!(hear(&mut a).await, max, "it answers");
     let frame: Vec<u8> = (0..150_000_u32).map(|number| number as u8).collect();
-    send(&mut old, Some("new"), &frame).await;
-    assert_eq!(hear(&mut new).await, Message::text("{\"pieces\":3}"));
+    send(&mut b, Some("a"), &frame).await;
+    assert_eq!(hear(&mut a).await, Message::text("{\"pieces\":3}"));
     let mut got = Vec::new();
     while got.len() < frame.len() {
-        let piece = hear(&mut new).await.into_data();
+        let piece = hear(&mut a).await.into_data();
         assert!(piece.len() <= 64 << 10);
         got.extend_from_slice(&piece);
     }
     assert_eq!(got, frame);
-    let envelope = seal(Some("old"), &frame);
-    new.send(Message::text("{\"pieces\":2}")).await.expect("sent");
+    let envelope = seal(Some("b"), &frame);
+    a.send(Message::text("{\"pieces\":2}")).await.expect("sent");
     for piece in [&envelope[..100_000], &envelope[100_000..]] {
-        new.send(Message::binary(piece.to_vec())).await.expect("sent");
+        a.send(Message::binary(piece.to_vec())).await.expect("sent");
     }
-    assert_eq!(next(&mut old).await, Ok(frame));
+    assert_eq!(next(&mut b).await, Ok(frame));
 }
 
 #[tokio::test]
 async fn a_plain_request_is_answered_with_the_reason_for_which_a_page_may_not_connect() {
     let relay = Relay::start(&["--allow-origin", "https://example.org"]);
     for (query, origin, status, why) in [
-        ("room=r&id=a", "https://example.org", 200, "ready for a WebSocket connection"),
+        ("room=r&id=a&notices=1", "https://example.org", 200, "ready for a WebSocket connection"),
+        ("room=r&id=a", "https://example.org", 400, "no longer serves this version of Conflux"),
         ("room=r&id=a", "https://other.example", 403, "--allow-origin https://other.example"),
         ("room=r", "https://other.example", 403, "--allow-origin https://other.example"),
         ("id=a", "https://example.org", 400, "room is required"),
@@ -345,6 +345,9 @@ async fn a_close_frame_is_answered() {
     let relay = Relay::start(&["--memory"]);
     for query in ["room=r", "room=r&id=a"] {
         let mut socket = relay.try_join(query, None).await.expect("a socket");
+        if query.contains("id=") {
+            assert!(hear(&mut socket).await.is_text(), "a node is greeted first");
+        }
         socket.close(None).await.expect("sent");
         let answer = socket.next().await;
         assert!(matches!(answer, Some(Ok(Message::Close(_)))), "{answer:?}");

@@ -225,7 +225,7 @@ async fn a_guest_that_breaks_the_protocol_is_closed_and_disturbs_nobody() {
     }
     let large = Message::binary(vec![0; 100_001]);
     for (message, code, why) in [
-        (Message::text("{}"), 4400, "text"),
+        (Message::text("hello"), 4400, "text"),
         (Message::binary(vec![1, 2, 3]), 4400, "not a frame"),
         (large, 1009, "100000 bytes"),
     ] {
@@ -238,6 +238,16 @@ async fn a_guest_that_breaks_the_protocol_is_closed_and_disturbs_nobody() {
     guest.say(ToRelay::Keeper(ToKeeper::Pong)).await;
     assert_eq!(guest.closed().await.0, 4400, "it has not entered");
     judge.append(&["still here"]).await;
+}
+
+#[tokio::test]
+async fn a_guest_without_flow_control_or_an_epoch_is_told_to_update() {
+    let relay = in_memory();
+    for rest in ["", r#", "flow": true"#, r#", "flow": false, "epoch": 0"#] {
+        let hello = format!(r#"{{"secret": "{}"{rest}}}"#, secret("a"));
+        let (code, reason) = Guest::connect_with(&relay, "r", &hello).await.closed().await;
+        assert!(code == 4400 && reason.contains("version of Conflux"), "{code} {reason}");
+    }
 }
 
 #[tokio::test]

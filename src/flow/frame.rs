@@ -1,5 +1,5 @@
-//! A frame to send, and its lane. The lane follows from the content, so frames from older guests and
-//! older relays get the right one too.
+//! A frame to send, and its lane. The lane follows from the content, so a relay needs no
+//! further field to forward it.
 
 use std::sync::{Arc, OnceLock};
 
@@ -113,7 +113,7 @@ fn classify(frame: &[u8], sender: Side) -> Option<Kind> {
     }
 }
 
-/// `None` unless all messages are presence. Older guests may put a perform into the same frame.
+/// `None` unless all messages are presence. A frame with anything else must not be replaced.
 fn read_presence(mut messages: &[u8]) -> Option<Update> {
     let mut update = Update::Value;
     while let [PRESENCE, rest @ ..] = messages {

@@ -35,7 +35,7 @@ impl CoreConnection {
     pub fn handle(&mut self, event: &str, now: f64, detail: &JsValue) -> Vec<JsValue> {
         let (it, now, mut actions) = (&mut self.connection, now as Time, Vec::new());
         match event {
-            "heard" => it.heard(now, detail.is_truthy()),
+            "heard" => it.heard(now),
             "said" => it.said(now),
             "performed" => it.performed(),
             "reconnect" => actions = it.reconnect(now),

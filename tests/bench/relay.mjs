@@ -15,8 +15,9 @@ const RAW = 'raw round trip'
 
 /** Two clients in a room of their own; returns a function that sends 100 bytes to the other one and waits for them. */
 const pingPong = async (url) => {
-  const sockets = ['ping', 'pong'].map((id) => new WebSocket(`${url}?room=raw&id=${id}&client=${id.length}`))
-  await Promise.all(sockets.map((socket) => new Promise((resolve) => socket.once('open', resolve))))
+  const sockets = ['ping', 'pong'].map((id) => new WebSocket(`${url}?room=raw&id=${id}&client=${id.length}&notices=1`))
+  // The first message is the relay's greeting.
+  await Promise.all(sockets.map((socket) => new Promise((resolve) => socket.once('message', resolve))))
   const [ping, pong] = sockets
   // The relay's envelope: the length of the receiver's id, the id, and the frame.
   const to = (id) => Buffer.concat([Buffer.from([id.length]), Buffer.from(id), Buffer.alloc(100)])

@@ -20,7 +20,7 @@ fn a_thousand_pages_that_lose_a_relay_come_back_over_a_while() {
         let (mut connection, mut now) = (Connection::new(false, seed), 0);
         connection.start(now);
         connection.opened(now);
-        connection.heard(now, true);
+        connection.heard(now);
         now = 60_000;
         connection.ended(now, End::Lost);
         while now < 62_000 {
@@ -63,7 +63,7 @@ fn an_outage_is_explained_once_and_the_next_one_again() {
         // It is connecting again.
         while !pass(&mut connection, &mut now, 100).iter().any(|it| it.1 == Action::Connect) {}
         connection.opened(now);
-        connection.heard(now, true);
+        connection.heard(now);
         assert!(connection.ended(now, End::Lost).is_empty());
     }
 }

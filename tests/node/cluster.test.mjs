@@ -564,7 +564,7 @@ describe('bad input', () => {
     const errors = []
     nodes[0].on('error', (error) => errors.push(error.code))
     await works(nodes)
-    const stranger = new WebSocket(`${url}?room=r&id=stranger`)
+    const stranger = new WebSocket(`${url}?room=r&id=stranger&notices=1`)
     await new Promise((resolve) => stranger.on('open', resolve))
     for (const junk of [[0, 1, 2, 3], [1, 97, 67, 102, 120, 9], [0, 67, 102, 120, 1, 255, 255]]) {
       stranger.send(Uint8Array.from(junk))

@@ -68,7 +68,7 @@ describe('docs/relay*.md', () => {
       const socket = new WebSocket(`ws://${relay.address}/ws?room=board`, options)
       const closed = once(socket, 'close').then(([code]) => code)
       await once(socket, 'open')
-      socket.send(JSON.stringify({ secret: 'x'.repeat(16) }))
+      socket.send(JSON.stringify({ secret: 'x'.repeat(16), flow: true, epoch: 0 }))
       socket.ping()
       const answer = await Promise.race([once(socket, 'pong').then(() => 'in'), closed])
       socket.terminate()

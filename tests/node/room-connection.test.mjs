@@ -156,16 +156,7 @@ describe('the shared clock', () => {
     }
   })
 
-  it('is local in a cluster, and with a relay that sends no time', async (t) => {
-    class Older extends WebSocket {
-      emit(event, data, ...rest) {
-        return super.emit(
-          event,
-          event === 'message' && !rest[0] ? String(data).replace(/,"now":[\d.]+/, '') : data,
-          ...rest,
-        )
-      }
-    }
+  it('is local in a cluster', async (t) => {
     const member = conflux({
       id: 'a',
       clusterSize: 1,
@@ -174,9 +165,7 @@ describe('the shared clock', () => {
       reduce: () => 0,
     })
     t.after(() => member.close())
-    const guest = join(t, 'judge', sign({ room: t.name, role: 'judge' }), Older)
     t.mock.method(Date, 'now', () => 1234)
-    for (const node of [member, guest])
-      assert.deepEqual([...(await node.perform('time')), node.now()], [1234, 1234, 1234])
+    assert.deepEqual([...(await member.perform('time')), member.now()], [1234, 1234, 1234])
   })
 })

@@ -93,19 +93,13 @@ class Socket {
 
 const NOTICE = '{"max":1000000}'
 
-const start = ({
-  isRoom = false,
-  platform = {},
-  ask = () => new Promise(() => {}),
-  ...more
-} = {}) => {
+const start = ({ isRoom = false, platform = {}, ...more } = {}) => {
   const own = { received: [], changes: 0, reports: [], ends: [], limits: [] }
   const report = (code, message, isEnd) => (isEnd ? own.ends : own.reports).push([code, message])
   const ignored = ['admitted', 'epoch', 'greeted', 'lost', 'refused', 'secret', 'token']
   const core = {
     ...Object.fromEntries(ignored.map((name) => [name, () => {}])),
     connection: (hasTokens) => CoreNode.connection(hasTokens),
-    ask,
     limit: (max) => own.limits.push(max),
     access: (access) => (own.access = access),
   }
@@ -195,7 +189,7 @@ describe('what a node of a cluster says', () => {
     assert.deepEqual([own.received, sockets[0].isClosed, timers.size], [[[1, 2], []], true, 0])
   })
 
-  it('sends and takes large messages in pieces if the relay understands that, and otherwise as they are', () => {
+  it('sends and takes large messages in pieces once a relay without flow control has greeted it', () => {
     const own = start({ isRoom: true })
     const large = Uint8Array.from({ length: 150_000 }, (_, at) => at)
     const [socket] = sockets
@@ -220,12 +214,6 @@ describe('what a node of a cluster says', () => {
 })
 
 describe('a connection', () => {
-  it('to a room of an earlier release whose limit is exceeded teaches the limit', () => {
-    const own = start({ isRoom: true })
-    sockets[0].open().fall(1009, 'a message may have 100000 bytes at most')
-    assert.deepEqual(own.limits, [100_000])
-  })
-
   it('that falls silent is noticed after 10 to 15 s, and there is another one', async () => {
     const own = start()
     sockets[0].open().say(NOTICE)
@@ -249,26 +237,6 @@ describe('a connection', () => {
     assert.equal(questions(sockets[0]), 1)
     await pass(4_000)
     assert.ok(sockets[0].isClosed)
-  })
-
-  it('to a relay of an earlier release is asked by other means, and has longer for its answer', async () => {
-    start()
-    sockets[0].open().say([1, 2])
-    await pass(8_100)
-    assert.deepEqual(
-      sockets[0].sent,
-      [[8, ...new TextEncoder().encode('me & you'), 0]],
-      'a frame for itself',
-    )
-    await pass(11_000)
-    assert.ok(!sockets[0].isClosed)
-    await pass(2_000)
-    assert.ok(sockets[0].isClosed)
-    let asked = 0
-    start({ isRoom: true, ask: () => Promise.reject(new Error(`it may not ask (${++asked})`)) })
-    const room = sockets.at(-1).open().say([1, 2])
-    await pass(60_000)
-    assert.ok(!room.isClosed && asked > 3)
   })
 
   it('is not dropped while something large is still being sent', async () => {

@@ -111,10 +111,11 @@ export const connect = async (t, server, target, hello) => {
     ([code]) => code,
     ({ message }) => Number(/response: (\d+)/.exec(message)?.[1]),
   )
+  socket.on('message', (_, isBinary) => isBinary || socket.emit('notice'))
   const reply = () =>
     Promise.race([
       closed,
-      once(socket, 'message').then(
+      once(socket, 'notice').then(
         () => 'open',
         () => closed,
       ),
@@ -129,4 +130,4 @@ export const connect = async (t, server, target, hello) => {
 }
 
 export const enter = (t, server, token, room = 'doc-1') =>
-  connect(t, server, `/ws?room=${room}`, { secret: randomUUID(), token, notices: true })
+  connect(t, server, `/ws?room=${room}`, { secret: randomUUID(), token, flow: true, epoch: 0 })

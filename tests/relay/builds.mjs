@@ -1,6 +1,7 @@
 // Servers and pages of the app in ../app-life.mjs, which can be killed at a chosen moment.
 import WebSocket from 'ws'
 import { appOf } from '../app-life.mjs'
+import { readFlow } from '../browser/wiretap.mjs'
 import { sign } from './backend.mjs'
 import { serve } from './service.mjs'
 import { join } from './support.mjs'
@@ -19,10 +20,17 @@ export const processSockets = () => {
       sockets.add(this)
     }
 
+    #inspect = (bytes) => diesAtState && bytes.includes('"migrations"') && die()
+    // A state may be compressed, and cut into segments.
+    #readSegment = readFlow(this.#inspect)
+
     send(data) {
-      if (isDead || (diesAtState && Buffer.from(data).includes('"migrations"'))) die()
-      // With flow control, a busy machine would compress the state.
-      else super.send(typeof data === 'string' ? data.replace('"flow":true', '"flow":false') : data)
+      if (typeof data !== 'string') {
+        this.#inspect(Buffer.from(data))
+        this.#readSegment(Buffer.from(data))
+      }
+      if (isDead) die()
+      else super.send(data)
     }
   }
   const stop = async (how, close) => {

@@ -169,7 +169,9 @@ describe("a server on the app's port", { timeout: 180_000 }, () => {
       405,
     )
     const socket = new WebSocket(`${site}/conflux/ws?room=r`, { headers: { cookie: 'ann' } })
-    socket.on('open', () => socket.send(JSON.stringify({ secret: randomUUID() })))
+    socket.on('open', () =>
+      socket.send(JSON.stringify({ secret: randomUUID(), flow: true, epoch: 0 })),
+    )
     assert.equal((await once(socket, 'close'))[0], 4401)
   })
 
@@ -187,7 +189,7 @@ describe("a server on the app's port", { timeout: 180_000 }, () => {
       const socket = new WebSocket(`${siteOf(httpServer)}/conflux/ws?room=r`, { headers })
       t.after(() => socket.terminate())
       socket.on('open', () =>
-        socket.send(JSON.stringify({ secret: randomUUID(), token, notices: true })),
+        socket.send(JSON.stringify({ secret: randomUUID(), token, flow: true, epoch: 0 })),
       )
       return Promise.race([
         once(socket, 'message').then(() => 'in'),

@@ -65,7 +65,7 @@ it('refuses a value that cannot work, and names its flag', async (t) => {
 
 it('pings before a short --idle-timeout is over', async (t) => {
   const server = await relay(t, ['--idle-timeout', '2'])
-  const socket = new WebSocket(`${server.url}?room=r&id=a`)
+  const socket = new WebSocket(`${server.url}?room=r&id=a&notices=1`)
   assert.equal(
     await Promise.race(['ping', 'close'].map((name) => once(socket, name).then(() => name))),
     'ping',

@@ -76,7 +76,6 @@ impl Link {
         let (guest, connection, queue) =
             (visitor.guest, visitor.connection, outbox.queue().clone());
         let entrance = registry.enter(room, visitor, outbox)?;
-        let _ = entrance.events.send(Input::Remembers(connection, 0).into());
         let cluster = hash64(&[room.as_bytes()]);
         let header = Header { cluster, set: 0, from: guest, to: 0, version: 0 };
         Ok(Self { header, connection, entrance, queue, wakeups })

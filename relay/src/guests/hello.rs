@@ -5,10 +5,14 @@ use conflux::room::{Epoch, GuestId};
 use serde::Deserialize;
 use sha2::{Digest as _, Sha256};
 
-use crate::queue::{CloseReason, Protocol};
+use crate::queue::CloseReason;
 
 /// How long a guest's secret can be, in bytes.
 const SECRET: std::ops::RangeInclusive<usize> = 16..=128;
+
+/// Pages look for the words "version of Conflux", and report that they are outdated.
+const TOO_OLD: CloseReason =
+    CloseReason::BadFrame("the relay no longer serves this version of Conflux: update the page");
 
 /// The first message of a connection, as JSON.
 #[derive(Deserialize)]
@@ -17,15 +21,11 @@ pub(super) struct Hello {
     secret: String,
     /// What the guest may do, as a JWT. Rooms that are open need none.
     pub(super) token: Option<String>,
-    /// The client understands the relay's notices: see [`crate::socket`].
-    #[serde(default)]
-    notices: bool,
-    /// It also has flow control: see [`conflux::flow`].
+    /// The client has flow control ([`conflux::flow`]), which is required.
     #[serde(default)]
     flow: bool,
-    /// An epoch of the room that the guest's pending work was meant for, or 0. Earlier releases send
-    /// none, and do not understand deletions.
-    pub(super) epoch: Option<Epoch>,
+    /// See [`Hello::epoch`]. It is required.
+    epoch: Option<Epoch>,
 }
 
 impl Hello {
@@ -34,15 +34,13 @@ impl Hello {
         let why = "the first message must be JSON with a `secret` of 16 to 128 characters";
         let hello = serde_json::from_str(text).ok();
         let is_good = |hello: &Self| SECRET.contains(&hello.secret.len());
-        hello.filter(is_good).ok_or(CloseReason::BadFrame(why))
+        let hello = hello.filter(is_good).ok_or(CloseReason::BadFrame(why))?;
+        if hello.flow && hello.epoch.is_some() { Ok(hello) } else { Err(TOO_OLD) }
     }
 
-    pub(super) fn protocol(&self) -> Protocol {
-        match (self.notices, self.flow) {
-            (true, true) => Protocol::Flow,
-            (true, false) => Protocol::Notices,
-            (false, _) => Protocol::Frames,
-        }
+    /// An epoch of the room that the guest's pending work was meant for, or 0.
+    pub(super) fn epoch(&self) -> Epoch {
+        self.epoch.unwrap_or_default()
     }
 
     /// The guest's id. It stays the same when the guest connects again, and nobody who lacks the
@@ -65,7 +63,7 @@ mod tests {
     use super::*;
 
     fn hello(secret: &str) -> Result<Hello, CloseReason> {
-        Hello::read(&format!("{{\"secret\": {secret:?}, \"more\": 1}}"))
+        Hello::read(&format!(r#"{{"secret": {secret:?}, "flow": true, "epoch": 0, "more": 1}}"#))
     }
 
     #[test]

@@ -47,9 +47,8 @@ pub(crate) struct Admission {
 struct Guest {
     visitor: Visitor,
     grant: Grant,
-    protocol: Protocol,
     /// See [`Hello::epoch`].
-    epoch: Option<Epoch>,
+    epoch: Epoch,
 }
 
 /// Serves a socket until the guest closes it or the relay has a reason to.
@@ -121,7 +120,7 @@ async fn greet(
     let grant = authorize(relay, hello.token.as_deref(), Some(Scope::Room(room.into()))).await?;
     let is_service = is_service && grant.access.is_judge();
     let visitor = grant.access.visitor(hello.guest(&grant.access.subject), is_service);
-    Ok(Guest { visitor, grant, protocol: hello.protocol(), epoch: hello.epoch })
+    Ok(Guest { visitor, grant, epoch: hello.epoch() })
 }
 
 /// A guest that has entered. Tells the room's task when this ends, however that happens.
@@ -173,10 +172,10 @@ async fn take_part(
     permit: &Permit,
     socket: WebSocket,
     room: &str,
-    Guest { visitor, grant, protocol, epoch }: Guest,
+    Guest { visitor, grant, epoch }: Guest,
 ) -> (WebSocket, End) {
     let limits = relay.options.limits;
-    let (outbox, wakeups) = Outbox::new(limits.max_queue, permit.serial(), protocol);
+    let (outbox, wakeups) = Outbox::new(limits.max_queue, permit.serial(), Protocol::Flow);
     let queue = outbox.queue().clone();
     let (connection, guest, is_service) =
         (visitor.connection, visitor.guest, visitor.is_for_requests());
@@ -205,7 +204,7 @@ async fn take_part(
         may_judge,
         copy: Mutex::default(),
     };
-    epoch.inspect(|epoch| it.report(Input::Remembers(connection, *epoch)));
+    it.report(Input::Remembers(connection, epoch));
     // After entering, so that any later change of the room ends this connection.
     let name = room.to_string();
     match relay.registry.with_log(move |log| log.status(&name)).await {
@@ -237,17 +236,11 @@ async fn take_part(
         queue.close(latest_revoked(&it.grant).await);
         std::future::pending().await
     };
-    let (socket, end) = tokio::select! {
+    tokio::select! {
         end = socket::serve(relay, socket, &it, wakeups, &queue) => end,
         never = expire => never,
         never = revoke => never,
         never = watch_history, if may_save_state => never,
-    };
-    match end {
-        Some(reason @ CloseReason::Deleted) if epoch.is_none() => {
-            (socket, Some(CloseReason::Forbidden(reason.code_and_reason().1)))
-        }
-        end => (socket, end),
     }
 }
 

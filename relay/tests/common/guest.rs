@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 
+use conflux::flow::{Flow, Side};
 use conflux::host::transport::Message as Frame;
 use conflux::raft::Blob;
 use conflux::room::{
@@ -53,11 +54,21 @@ pub struct Guest {
     snapshot: Vec<u8>,
     /// The rest of the relay's last frame.
     unread: VecDeque<Frame>,
+    /// Reads the relay's segments. This guest sends its own frames whole.
+    flow: Flow,
+    /// The frames that have arrived and are not read yet.
+    frames: VecDeque<Blob>,
 }
 
 /// A secret that begins with this name.
 pub fn secret(name: &str) -> String {
     format!("{name:0<16}")
+}
+
+/// The first message of a guest.
+fn hello(name: &str, token: Option<&str>) -> String {
+    serde_json::json!({ "secret": secret(name), "token": token, "flow": true, "epoch": 0 })
+        .to_string()
 }
 
 impl Guest {
@@ -84,13 +95,13 @@ impl Guest {
 
     /// Connects and says hello, but does not enter.
     pub async fn connect(relay: &Relay, room: &str, name: &str) -> Self {
-        let hello = format!("{{\"secret\": \"{}\"}}", secret(name));
+        let hello = hello(name, None);
         Self::connect_with(relay, room, &hello).await
     }
 
     /// Connects and says hello with a token.
     pub async fn connect_token(relay: &Relay, room: &str, name: &str, token: &str) -> Self {
-        let hello = format!("{{\"secret\": \"{}\", \"token\": \"{token}\"}}", secret(name));
+        let hello = hello(name, Some(token));
         Self::connect_with(relay, room, &hello).await
     }
 
@@ -116,6 +127,8 @@ impl Guest {
             chunks: 0,
             snapshot: Vec::new(),
             unread: VecDeque::new(),
+            flow: Flow::new(Side::Guest, usize::MAX),
+            frames: VecDeque::new(),
         })
     }
 
@@ -144,7 +157,7 @@ impl Guest {
         end: Position,
         entries: BTreeMap<u64, String>,
     ) -> Self {
-        let hello = format!("{{\"secret\": \"{}\"}}", secret(name));
+        let hello = hello(name, None);
         let too_late = Instant::now() + Duration::from_secs(60);
         loop {
             assert!(Instant::now() < too_late, "{name} cannot enter room {room}");
@@ -280,20 +293,32 @@ impl Guest {
                 self.handle(&message).await;
                 return Heard::Relay(message);
             }
-            let message = tokio::time::timeout_at(too_late, self.socket.next()).await;
-            let bytes = match message.expect("the relay says something") {
-                Some(Ok(Message::Binary(bytes))) => bytes,
-                Some(Ok(Message::Ping(_) | Message::Pong(_))) => continue,
-                end => {
-                    let (code, reason) = close_reason(end);
-                    return Heard::Closed(code, reason);
+            let Some(frame) = self.frames.pop_front() else {
+                let message = tokio::time::timeout_at(too_late, self.socket.next()).await;
+                match message.expect("the relay says something") {
+                    Some(Ok(Message::Binary(bytes))) => self.receive(&bytes).await,
+                    Some(Ok(Message::Text(_) | Message::Ping(_) | Message::Pong(_))) => {}
+                    end => {
+                        let (code, reason) = close_reason(end);
+                        return Heard::Closed(code, reason);
+                    }
                 }
+                continue;
             };
-            let (header, messages) = wire::open(&bytes, usize::MAX).expect("a frame");
+            let (header, messages) = wire::open(frame.as_slice(), usize::MAX).expect("a frame");
             if header.from != 0 {
-                return Heard::Guest { from: header.from, text: read(&bytes) };
+                return Heard::Guest { from: header.from, text: read(frame.as_slice()) };
             }
             self.unread = wire::decode(messages).expect("messages").into();
+        }
+    }
+
+    async fn receive(&mut self, message: &[u8]) {
+        self.frames.extend(self.flow.receive(0, message).expect("a frame or a segment"));
+        if self.flow.is_ack_due() {
+            let ack = self.flow.poll(0, &mut |_| None).expect("an acknowledgement");
+            // Fails if the relay has closed the connection, which is seen when reading.
+            let _ = self.socket.send(Message::binary(ack.as_slice().to_vec())).await;
         }
     }
 

@@ -63,7 +63,7 @@ impl Relay {
         query: &str,
         header: Option<(&'static str, &str)>,
     ) -> Result<Socket, Error> {
-        let url = format!("ws://{}/ws?{query}", self.address);
+        let url = format!("ws://{}/ws?{query}&notices=1", self.address);
         let mut request = url.into_client_request().expect("a request");
         if let Some((name, value)) = header {
             request.headers_mut().insert(name, value.parse().expect("a header"));
@@ -110,9 +110,20 @@ impl Drop for Relay {
 /// The next frame, or the close code and reason; the code is 0 if the socket ended without them.
 pub async fn next(socket: &mut Socket) -> Result<Vec<u8>, (u16, String)> {
     let wait = tokio::time::timeout(Duration::from_secs(20), async {
+        let (mut frame, mut pieces) = (Vec::new(), 1);
         loop {
             match socket.next().await {
-                Some(Ok(Message::Binary(bytes))) => return Ok(bytes.to_vec()),
+                Some(Ok(Message::Binary(bytes))) => {
+                    frame.extend_from_slice(&bytes);
+                    pieces -= 1;
+                    if pieces == 0 {
+                        return Ok(frame);
+                    }
+                }
+                Some(Ok(Message::Text(text))) => {
+                    let notice: serde_json::Value = serde_json::from_str(&text).expect("a notice");
+                    pieces = notice["pieces"].as_u64().unwrap_or(pieces);
+                }
                 Some(Ok(Message::Ping(_) | Message::Pong(_))) => {}
                 end => return Err(close_reason(end)),
             }

@@ -18,7 +18,7 @@ const MESSAGE_OVERHEAD: usize = 70;
 pub(super) struct Endpoint {
     pub(super) pipe: Pipe,
     queue: flow::Queue,
-    /// `None` if either side is of a release without flow control.
+    /// `None` in a run that shows what happens without flow control.
     flow: Option<Flow>,
     timer: Option<Time>,
 }
@@ -32,7 +32,7 @@ impl World {
         // 0.5 to 8 Mbit/s up, and up to five times as much down.
         let up = 62_500 << self.rng.random_range(0..5);
         let down = up * self.rng.random_range(1..=5);
-        let has_flow = !self.rng.random_ratio(self.conditions.old_links, 100);
+        let has_flow = !self.rng.random_ratio(self.conditions.without_flow, 100);
         let endpoint = |side, rate| Endpoint {
             pipe: Pipe::new(rate),
             queue: flow::Queue::new(side),

@@ -45,8 +45,9 @@ pub(super) struct Conditions {
     pub(super) stores: bool,
     /// Some guests are away for long.
     pub(super) long_absences: bool,
-    /// How many percent of the links with a bandwidth have no flow control.
-    pub(super) old_links: u32,
+    /// How many percent of the links with a bandwidth have no flow control. Only
+    /// [`super::run_without_flow_control`] has such links.
+    pub(super) without_flow: u32,
     /// The mean pause between two attempts to inject a fault, in µs.
     pub(super) fault_pause: Micros,
     /// The mean pause between two requests of one client, in µs.
@@ -113,7 +114,7 @@ impl Conditions {
             stores,
             forgets,
             long_absences,
-            old_links: 20,
+            without_flow: 0,
             fault_pause: rng.random_range(20_000..600_000),
             pause: rng.random_range(5_000..80_000),
             latency: (200, rng.random_range(400..40_000)),

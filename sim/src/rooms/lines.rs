@@ -66,7 +66,7 @@ impl World {
     /// A page has heard something.
     pub(super) fn heard(&mut self, page: usize) -> Check {
         self.line(page, |it, now| {
-            it.heard(now, true);
+            it.heard(now);
             Vec::new()
         })
     }

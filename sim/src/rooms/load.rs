@@ -25,13 +25,13 @@ pub(super) fn is_planned(plan: &Plan) -> bool {
 }
 
 impl World {
-    /// A room in which `old_links` percent of the connections have no flow control.
-    pub(super) fn for_load(plan: &Plan, old_links: u32) -> Self {
+    /// A room in which `without_flow` percent of the connections have no flow control.
+    pub(super) fn for_load(plan: &Plan, without_flow: u32) -> Self {
         let mut rng = Xoshiro256PlusPlus::seed_from_u64(plan.seed);
         let store::Config { max_message_bytes, retry, .. } = store::Config::default();
         let latency = (rng.random_range(5_000..75_000), 2_000);
         let conditions =
-            Conditions { old_links, latency, max_message_bytes, retry, ..Conditions::calm() };
+            Conditions { without_flow, latency, max_message_bytes, retry, ..Conditions::calm() };
         let mut world = Self::empty(rng, plan.clone(), conditions);
         (world.by_hand, world.cycle) = (true, LifeCycle::default());
         world

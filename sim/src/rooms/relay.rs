@@ -173,8 +173,8 @@ impl World {
         let (connection, claims) = (FIRST_SOCKET + link as u64, Blob::default());
         let visitor = Visitor { guest, connection, may_write: true, may_judge: true, name, claims };
         self.serve(relay, Input::Connected(visitor, link))?;
-        let is_new = self.plan.has_life_cycle() && self.relays[relay].up;
-        if is_new { self.serve(relay, Input::Remembers(connection, 0)) } else { Ok(()) }
+        let has_memory = self.plan.has_life_cycle() && self.relays[relay].up;
+        if has_memory { self.serve(relay, Input::Remembers(connection, 0)) } else { Ok(()) }
     }
 
     pub(super) fn receive_at_relay(&mut self, link: usize, frame: Frame) -> Check {

@@ -29,8 +29,6 @@ struct Guest {
     phase: Phase,
     /// It has broadcast its presence.
     is_present: bool,
-    /// It drops what it has of a deleted room. A page of an earlier release would come back for ever.
-    knows_deletion: bool,
 }
 
 #[derive(Debug)]
@@ -94,16 +92,15 @@ impl Branch {
             self.handle_disconnect(other.socket);
         }
         self.to_owner.push(ToRoom::Arrived(visitor.clone()));
-        let (phase, is_present, knows_deletion) = (Phase::Arrived, false, false);
-        self.guests
-            .insert(socket, Guest { visitor, socket, order, phase, is_present, knows_deletion });
+        let guest = Guest { visitor, socket, order, phase: Phase::Arrived, is_present: false };
+        self.guests.insert(socket, guest);
     }
 
     /// Turns a guest away if this epoch belongs to a room that was deleted.
     pub(super) fn handle_memory(&mut self, socket: SocketId, epoch: Epoch) {
-        let Some(guest) = self.guests.get_mut(&self.connection(socket)) else { return };
-        guest.knows_deletion = true;
-        if let Some(reason) = self.life.refusal(epoch) {
+        if self.guests.contains_key(&self.connection(socket))
+            && let Some(reason) = self.life.refusal(epoch)
+        {
             self.effects.push(Effect::Close(socket, reason));
             self.handle_disconnect(socket);
         }
@@ -182,7 +179,7 @@ impl Branch {
         match (message, &mut guest.phase) {
             (_, Phase::Expired) => {}
             (ToRelay::Enter { from }, _)
-                if guest.knows_deletion && self.life.refusal(from.epoch).is_some() =>
+                if self.life.refusal(from.epoch).is_some() =>
             {
                 self.handle_memory(socket, from.epoch);
             }

@@ -71,7 +71,7 @@ pub enum Demand {
 pub enum Input {
     /// A guest has connected. Of a guest's two sockets, the one with the higher number stays.
     Connected(Visitor, usize),
-    /// A guest that understands deletions brings pending work from this epoch; 0 if it does not know.
+    /// A guest brings pending work from this epoch; 0 if it does not know.
     Remembers(SocketId, Epoch),
     /// A guest has sent a frame.
     Received(SocketId, Received),

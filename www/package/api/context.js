@@ -174,7 +174,7 @@ export class Context {
   onStoredAction = new Set()
   /** @type {Set<(refusal: import('./events.js').Refusal) => void>} */
   onStoredRejection = new Set()
-  /** The relay lets this node judge, and copies the room for it. Older relays do not say. */
+  /** The relay lets this node judge, and copies the room for it. */
   mayJudge = false
   /** @type {Replays | undefined} */ replays
   /** @type {Builds | undefined} */ builds

@@ -69,7 +69,6 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
     isRoom,
     {
       connection: (hasTokens) => createConnection(context, hasTokens),
-      ask: () => context.node.read(),
       limit: (max) => context.core.limit((context.maxMessage = max)),
       access(access) {
         if (access === context.access) return

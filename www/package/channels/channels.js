@@ -328,8 +328,7 @@ const custom = (own, _platform, report) => {
 
 /**
  * By channel name, the function that makes a channel from its options, the platform, and `report`.
- * In a room (`isRoom`), `ask()` makes the relay answer. `platform.channels` has those that only
- * Node.js can have.
+ * `platform.channels` has those that only Node.js can have.
  * @type {Record<string, CreateChannel>}
  */
 export const CHANNELS = { memory, broadcast, websocket, 'socket.io': socketIo, custom }

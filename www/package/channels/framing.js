@@ -1,5 +1,6 @@
-// Converts between frames and the messages of one WebSocket. The relay's first notice says what it
-// understands: flow control (src/flow), or large frames in pieces. Until then frames are sent whole.
+// Converts between frames and the messages of one WebSocket. The relay's first notice says how: with
+// flow control (src/flow) in a room, and with large frames in pieces in a cluster. Until then frames
+// are sent whole.
 import { joined } from '../common/channel.js'
 
 /** Without flow control, a larger frame is sent in pieces of this size: proxies limit messages. */
@@ -15,8 +16,8 @@ const PIECE = 64 << 10
  */
 
 export class Framing {
-  /** @type {'frames' | 'notices' | 'flow'} */
-  protocol = 'frames'
+  /** @type {'frames' | 'pieces' | 'flow'} */
+  #protocol = 'frames'
   #socket
   #flow
   /** @type {Uint8Array[]} */
@@ -35,7 +36,7 @@ export class Framing {
 
   /** @param {{ flow?: boolean, pieces?: number }} notice */
   handleNotice({ flow, pieces }) {
-    if (this.protocol === 'frames') this.protocol = flow ? 'flow' : 'notices'
+    if (this.#protocol === 'frames') this.#protocol = flow ? 'flow' : 'pieces'
     if (pieces) [this.#pieces, this.#missingPieces] = [[], pieces]
   }
 
@@ -44,7 +45,7 @@ export class Framing {
    * @param {Uint8Array} message
    */
   receive(message) {
-    if (this.protocol === 'flow') {
+    if (this.#protocol === 'flow') {
       const frames = this.#flow.receive(performance.now(), message)
       this.#flush()
       return frames
@@ -57,10 +58,10 @@ export class Framing {
 
   /** @param {Uint8Array} frame */
   send(frame) {
-    if (this.protocol === 'flow') {
+    if (this.#protocol === 'flow') {
       this.#flow.push(frame)
       this.#flush()
-    } else if (this.protocol === 'notices' && frame.length > PIECE) {
+    } else if (this.#protocol === 'pieces' && frame.length > PIECE) {
       this.#socket.send(JSON.stringify({ pieces: Math.ceil(frame.length / PIECE) }))
       for (let at = 0; at < frame.length; at += PIECE)
         this.#socket.send(frame.subarray(at, at + PIECE))

@@ -198,7 +198,6 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   let stopWatching = () => {}
 
   const isOpen = () => socket?.readyState === 1
-  const understandsNotices = () => framing.protocol !== 'frames'
 
   /**
    * Tells the core what has happened, does what it wants, and sets the timer.
@@ -221,7 +220,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
         due = Infinity
         // What is still being sent shows that the line works: the relay's answer may wait behind
         // it.
-        if (socket?.bufferedAmount < buffered) tell('heard', false)
+        if (socket?.bufferedAmount < buffered) tell('heard')
         buffered = socket?.bufferedAmount ?? 0
         tell('tick')
       },
@@ -300,11 +299,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     },
     ask() {
       clock.asked()
-      if (understandsNotices()) socket.send('{}')
-      // The relay returns what a node of a cluster sends to itself. A guest that may not ask takes
-      // it for granted.
-      else if (!isRoom) socket.send(seal(node, new Uint8Array(1)))
-      else relation.ask().catch(() => tell('heard', false))
+      socket.send('{}')
     },
     async explain() {
       const why = 'fetch' in globalThis ? await askWhy(address) : 'is it running?'
@@ -390,6 +385,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
           JSON.stringify({
             secret: relation.secret() ?? secret,
             ...(pass && { token: pass }),
+            // A relay of 0.5.0 tests for it.
             notices: true,
             flow: true,
             epoch: relation.epoch(),
@@ -409,8 +405,8 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       // The relay sends notices even while the room does not work.
       if (worksSince === Infinity && !(isRoom && notice)) worksSince = performance.now()
       if (notice) return heed(notice)
-      tell('heard', false)
-      if (isRoom && understandsNotices() && clock.isStale) act.ask()
+      tell('heard')
+      if (isRoom && clock.isStale) act.ask()
       const frames = framing.receive(bytes(data))
       if (!frames) {
         forget()
@@ -420,8 +416,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       for (const frame of frames) {
         // A listener may have closed the node, or replaced the socket.
         if (isClosed || !mine.onmessage) return
-        // One byte is what this node has sent to itself.
-        if (frame.length !== 1) receive(frame)
+        receive(frame)
       }
     }
     /** What went wrong. Node.js says it, browsers do not. */
@@ -469,7 +464,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     if (now) clock.answered(now)
     // If this fails, the relay asks again.
     if (renew && tokens.canChange) renewToken(socket).catch(() => {})
-    tell('heard', true)
+    tell('heard')
     framing.handleNotice(notice)
     if (max && isRoom) relation.limit(max)
     if (!access) return
@@ -522,10 +517,6 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       if (!isRoutine) withoutToken(code === EXPIRED ? 'UNAUTHORIZED' : refusal, message)
       return tell('ended', code === EXPIRED ? 'expired' : 'refused')
     }
-    // Relays of earlier releases name their limit only now. What was refused must not be sent
-    // again.
-    const max = code === 1009 && isRoom && Number(/^a message may have (\d+) bytes/.exec(why)?.[1])
-    if (max) relation.limit(max)
     const message = `the relay closed the connection: ${why || 'it gave no reason'} (${code})`
     // The node still reconnects: the relay may be rolled back, and then the pending performs go
     // through.

@@ -100,7 +100,6 @@ export const MAX_HANDSHAKES = 4
  * @typedef {object} Relation
  * @property {(hasTokens: boolean) => any} connection Makes what decides about a connection: see
  *   src/connection.rs.
- * @property {() => Promise<unknown>} ask Makes the relay of a room answer.
  * @property {(max: number) => void} limit The relay takes messages of so many bytes at most.
  * @property {(role: Status['access']) => void} access The room has granted this role, or refused
  *   the token.
