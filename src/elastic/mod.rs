@@ -100,7 +100,8 @@ pub(super) const STEAL_AFTER: Time = 5_000;
 /// A host that is called this much later than its deadline takes itself to have been frozen, in ms.
 pub(super) const FROZEN_AFTER: Time = 1_500;
 /// The last 16 bits of a host's number say that its states are what JSON gives back, without
-/// properties that are `undefined`. Earlier releases have random bits there.
+/// properties that are `undefined`. Nothing here reads them, but a tab of 0.5.0 tests for them: without
+/// them it rejects states with such properties.
 const SAYS_AS_JSON: u64 = 0x4a53;
 /// The most nodes that a hello may name. A hello with more is ignored.
 const MAX_NODES: usize = 1_024;
@@ -289,12 +290,6 @@ impl Elastic {
         self.locks.iter().filter(|(_, state)| **state == LockState::Running).map(|(node, _)| *node)
     }
 
-    /// Whether another host keeps `undefined` properties in its states, because its release of
-    /// Conflux is an earlier one.
-    pub fn meets_undefined(&self) -> bool {
-        self.hosts.keys().any(|host| host & 0xffff != SAYS_AS_JSON)
-    }
-
     /// How many hosts are known, this one included.
     pub fn hosts(&self) -> usize {
         self.hosts.len() + 1
@@ -400,7 +395,7 @@ impl Elastic {
     }
 }
 
-/// Draws a host's number: random bits, and what this release understands.
+/// Draws a host's number: random bits, and [`SAYS_AS_JSON`].
 fn draw_number(rng: &mut impl Rng) -> u64 {
     rng.next_u64() & !0xffff | SAYS_AS_JSON
 }

@@ -243,12 +243,6 @@ impl CoreNode {
         self.0.accepted_bytes()
     }
 
-    /// Whether a tab is there that keeps `undefined` properties in its states.
-    #[wasm_bindgen(js_name = meetsUndefined)]
-    pub fn meets_undefined(&self) -> bool {
-        self.0.core().elastic().is_some_and(|cluster| cluster.meets_undefined())
-    }
-
     /// The committed state.
     pub fn state(&self) -> JsValue {
         self.0.core().committed().clone()

@@ -324,16 +324,8 @@ fn a_node_is_visible_if_the_tab_is_whose_own_node_it_is() {
 }
 
 #[test]
-fn a_host_knows_whether_one_with_an_earlier_release_is_there() {
-    let mut rig = Rig::settled(&[1]);
-    let message = Rig::new(2).elastic.message_of(hello(2, &[2]));
-    rig.give(Input::Message(message));
-    assert_eq!((rig.elastic.hosts(), rig.elastic.meets_undefined()), (2, false));
-    // That one has drawn all bits of its number.
-    rig.receive(0x1234_5678_9abc_def0, 1, hello(3, &[3]));
-    assert_eq!((rig.elastic.hosts(), rig.elastic.meets_undefined()), (3, true));
-    rig.receive(0x1234_5678_9abc_def0, 2, Body::Goodbye);
-    assert!(!rig.elastic.meets_undefined());
+fn a_host_number_has_the_mark_that_tabs_of_the_previous_release_test_for() {
+    assert_eq!(Rig::new(2).elastic.message_of(Body::Goodbye).host & 0xffff, 0x4a53);
 }
 
 #[test]

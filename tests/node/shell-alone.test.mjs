@@ -63,10 +63,6 @@ const coreClass = () =>
       return this.now
     }
 
-    meetsUndefined() {
-      return false
-    }
-
     /** What it was asked since the last time, without questions about states. */
     heard() {
       return this.calls.splice(0)
@@ -413,20 +409,6 @@ describe('what JSON cannot carry', () => {
       for (const [i, item] of state.slice(0, at).entries()) assert.equal(settled[i], item, 'the same object')
       state = settled
     }
-  })
-
-  it('is refused with `undefined` properties while a tab is there that would keep them, and that alone', () => {
-    const give = { first: {}, bad: { a: [{ b: undefined }] }, minus: [-0], good: { a: 1 } }
-    const { core, hooks } = make({ reduce: (state, action) => give[action ?? 'first'] })
-    const reduced = (name) => hooks.reduce({}, JSON.stringify(name))
-    for (const name of Object.keys(give)) hooks.check(reduced(name))
-    core.meetsUndefined = () => true
-    for (const name of ['bad', 'minus']) {
-      assert.throws(() => hooks.check(reduced(name)), { code: 'NOT_JSON', message: /which tabs that run an older release of Conflux would keep: reload all tabs/ })
-    }
-    hooks.check(reduced('good'))
-    core.meetsUndefined = () => false
-    hooks.check(reduced('bad'))
   })
 })
 

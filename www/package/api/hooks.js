@@ -55,7 +55,7 @@ export const createHooks = (context) => {
     otherBuild: () => context.builds?.handleDifference(),
     judged: (method, claims, id, error) => machine.hooks.judged?.(method, claims, id, error),
     mayRepeat: () => !machine.mutates,
-    check: (state) => machine.check(state, () => context.core.meetsUndefined()),
+    check: (state) => machine.check(state),
     save: machine.saver.next,
     found: (state) => machine.found(state),
     load: (json, old) => {

@@ -336,18 +336,9 @@ export class Machine {
   /**
    * Throws if a new state cannot be saved. Returns whether it is exactly what the reducer returned.
    * @param {unknown} state
-   * @param {() => boolean | undefined} meetsUndefined whether a tab is there that keeps `undefined`
-   *   properties, as earlier releases do
    */
-  check(state, meetsUndefined) {
+  check(state) {
     const isChanged = this.#serializer.isChanged(state)
-    if (isChanged && meetsUndefined()) {
-      const why = 'which tabs that run an older release of Conflux would keep'
-      throw fail(
-        'NOT_JSON',
-        `the state has a property that is \`undefined\`, or -0, ${why}: reload all tabs, or keep it out of the state`,
-      )
-    }
     this.#serializer.check(state)
     return !isChanged
   }

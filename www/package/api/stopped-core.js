@@ -58,7 +58,6 @@ export const stoppedCore = (context, { error, status, close }) => {
     broadcast: () => false,
     isPredicting: () => false,
     isNearLimit: () => false,
-    meetsUndefined: () => false,
     mustRestart: () => false,
     isWhole: cannotDecode,
     mergeEntries: cannotDecode,

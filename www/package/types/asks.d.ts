@@ -146,7 +146,6 @@ export interface CoreNode extends Core {
   wantSnapshot(): void
   watch(isWatched: boolean): void
   simulate(paused: boolean, isolated: boolean): void
-  meetsUndefined(): boolean
   /** Only a stopped core uses the ticket, to reject it. */
   destroy(ticket: number): void
   approveReplay(hasCopy: boolean): void
