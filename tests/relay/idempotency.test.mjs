@@ -131,17 +131,13 @@ it('reads what released relays have stored', { skip: needs('sqlite3') }, async (
   const server = await relay(t)
   await join(t, server).ready
   await order(server, 'a')
-  for (const [stored, answer, age = 100] of [
+  for (const [stored, answer] of [
     ['[200,{"action":"old"}]', [200, 'old']],
     ['[504,{"error":{"code":"TIMEOUT","message":""}}]', [409, 'OUTCOME_UNKNOWN']],
-    ['', [409, 'RUNNING'], 0],
     ['', [409, 'OUTCOME_UNKNOWN']],
     ['[422,{"error":{"code":"UNKNOWN_METHOD","message":""}}]', [200, 'a']],
   ]) {
-    await sql(
-      server,
-      `UPDATE conflux_requests SET answer = '${stored}', begun = unixepoch() - ${age}`,
-    )
+    await sql(server, `UPDATE conflux_requests SET answer = '${stored}', begun = unixepoch() - 100`)
     assert.deepEqual(await order(server, 'a'), answer)
   }
   assert.deepEqual(await visit(t, server), ['a', 'a'])

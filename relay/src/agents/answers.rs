@@ -1,7 +1,7 @@
 //! Answers to HTTP requests, and how they are stored under an `Idempotency-Key`.
 //!
-//! The stored text is `[status, body]`, which older relays replay as it is. So what they do not know
-//! is an additional field of the body, and an attempt without an outcome reads as a timeout to them.
+//! The stored text is `[status, body]`, and a field of the body identifies the request. An attempt without
+//! an outcome is stored as a timeout. Relays before 0.5.0 may have left texts without that field, or empty ones.
 
 use axum::Json;
 use axum::http::{HeaderValue, StatusCode, header};
@@ -9,7 +9,7 @@ use axum::response::{IntoResponse, Response};
 use conflux::client::Outcome;
 use conflux::room::GuestId;
 use conflux::store::{Failure, Seq, SessionRef};
-use conflux_relay::log::{RUNNING, Swap};
+use conflux_relay::log::Swap;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
@@ -130,9 +130,6 @@ pub(crate) enum Progress {
 impl Key {
     pub(crate) fn progress(&self) -> Progress {
         let Some(stored) = &self.stored else { return Progress::NotRun };
-        if stored == RUNNING {
-            return Progress::Answered(Answer::running());
-        }
         let Ok(mut answer) = serde_json::from_str::<Answer>(stored) else {
             return Progress::Unknown;
         };

@@ -19,7 +19,7 @@ use crate::agents::{Answer, Contents, Follower, request_save};
 use crate::queue::lock;
 use crate::room::Registry;
 
-/// How long a request waits for a judge to save. One of an earlier release never answers.
+/// How long a request waits for a judge to save.
 const SAVE_TIMEOUT: Duration = Duration::from_secs(3);
 /// The first and the longest pause between two looks at the room's snapshot.
 const PAUSES: (Duration, Duration) = (Duration::from_millis(5), Duration::from_millis(100));

@@ -78,7 +78,6 @@ pub use self::lifecycle::now_ms;
 pub use self::memory::MemoryLog;
 pub use self::moments::History;
 pub use self::postgres::PostgresLog;
-pub use self::requests::RUNNING;
 pub use self::sql::Database;
 pub use self::sqlite::SqliteLog;
 pub use self::types::{Append, ArchiveError, Error, Log, Overview, Snapshot, Swap};

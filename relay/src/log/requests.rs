@@ -7,18 +7,14 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use sha2::{Digest as _, Sha256};
 
-use super::clock::now;
 use super::sql::{Problem, Transaction, Value};
 use super::tables;
 use super::types::Swap;
 
 /// How long a key is kept, in seconds.
 pub(super) const KEPT: u64 = 7 * 24 * 60 * 60;
-/// The text of a key whose request an older relay may still be answering. Those store an empty
-/// text first, and take a minute at most.
-pub const RUNNING: &str = "running";
 
-/// The text of a key whose room was deleted. Relays of all releases respond with it.
+/// The text of a key whose room was deleted. It is the response, too.
 pub(super) const DELETED: &str = r#"[410,{"error":{"code":"ROOM_DELETED","message":"this Idempotency-Key was used in a room that has been deleted: use a new key"}}]"#;
 /// How many keys one transaction of a deletion handles.
 const STEP: u64 = 100;
@@ -29,11 +25,7 @@ fn prefix(room: &str) -> String {
 }
 
 pub(super) fn get(sql: &mut impl Transaction, id: &str) -> Result<Option<String>, Problem> {
-    let found = sql.row(
-        "SELECT CASE WHEN answer = '' AND begun >= $1 THEN $2 ELSE answer END
-         FROM conflux_requests WHERE id = $3",
-        &[Value::Number(now().saturating_sub(60)), Value::Text(RUNNING), Value::Text(id)],
-    )?;
+    let found = sql.row("SELECT answer FROM conflux_requests WHERE id = $1", &[Value::Text(id)])?;
     found.map(|[text]| text.text()).transpose()
 }
 

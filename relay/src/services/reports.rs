@@ -37,9 +37,6 @@ pub(super) enum News {
     Retry(u64),
     /// `onDelete` has run for the deletion with this index.
     Deleted(u64),
-    /// All that a service of an earlier release reports.
-    #[serde(skip)]
-    Mirrored(u64),
 }
 
 /// Stores a service's reports, several in a transaction.
@@ -61,7 +58,6 @@ pub(super) async fn store(registry: Arc<Registry>, mut queued: mpsc::Receiver<(S
 
 fn interpret(log: &dyn Log, room: &str, news: News) -> Result<Report, Error> {
     Ok(match news {
-        News::Mirrored(index) => Report::Left { index, done: vec![Duty::Mirror], wake: None },
         News::Deleted(index) => Report::Deleted(index),
         News::Retry(time) => {
             Report::Left { index: log.end(room)?.index, done: Vec::new(), wake: Some(Some(time)) }

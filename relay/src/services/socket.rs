@@ -49,8 +49,6 @@ struct Hello {
     mirrors: bool,
     /// It has an `onOpen` hook, which may run effects.
     opens: bool,
-    /// It understands wake-ups and deletions. Earlier releases do not.
-    wakes: bool,
 }
 
 /// Any later message. The relay answers each with `{}`.
@@ -60,8 +58,6 @@ struct Update {
     token: Option<String>,
     /// A room, and what has happened to it.
     report: Option<(String, News)>,
-    /// For earlier releases: a room, and the index up to which the app's database has its state.
-    mirrored: Option<(String, u64)>,
     /// A room that the service cannot open, and the code and the message for its guests.
     failed: Option<(String, String, String)>,
     /// The service is shutting down, and takes no more rooms.
@@ -115,7 +111,7 @@ async fn run(relay: &Relay, socket: &mut WebSocket) -> Result<Infallible, End> {
     let end = tokio::select! {
         end = exchange(relay, socket, &offer, grant, (announcements, notices)) => end,
         never = recovery::recover(registry, &offer, &duties) => match never {},
-        never = wakeups::follow(registry, &offer, due), if hello.wakes => match never {},
+        never = wakeups::follow(registry, &offer, due) => match never {},
         () = stopped(&mut stopping) => Err(Some(CloseReason::GoingAway)),
     };
     lock(&registry.dispatcher).disconnect(offer.id);
@@ -162,13 +158,12 @@ async fn exchange(
                 }
             }
             update = receive(socket, heard + SILENCE) => {
-                let Update { token, report, mirrored, failed, draining } = update?;
+                let Update { token, report, failed, draining } = update?;
                 heard = Instant::now();
                 if let Some(token) = token {
                     grant = authorize_service(relay, Some(&token), Some(grant.scope)).await?;
                     ended.set(grant.clone().ended());
                 }
-                let report = report.or(mirrored.map(|(room, index)| (room, News::Mirrored(index))));
                 if let Some(report) = report.filter(|(room, _)| grant.allows(room)) {
                     // If a report is lost, the room is opened again.
                     drop(unstored.try_send(report));

@@ -17,8 +17,8 @@ use crate::queue::lock;
 use crate::room::Registry;
 
 const POLL_EVERY: Duration = Duration::from_millis(250);
-/// A room goes to any service if its first choice has not taken it for this long, in ms. That may be
-/// a service of an earlier release.
+/// A room goes to any service if its first choice has not taken it for this long, in ms. That service
+/// may be busy, or its relay may have stopped.
 const OVERDUE: u64 = 3_000;
 /// After this long a room is due again, in ms.
 const LEASE: u64 = 30_000;

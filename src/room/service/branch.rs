@@ -178,9 +178,7 @@ impl Branch {
         let Some(guest) = self.guests.get_mut(&connection) else { return };
         match (message, &mut guest.phase) {
             (_, Phase::Expired) => {}
-            (ToRelay::Enter { from }, _)
-                if self.life.refusal(from.epoch).is_some() =>
-            {
+            (ToRelay::Enter { from }, _) if self.life.refusal(from.epoch).is_some() => {
                 self.handle_memory(socket, from.epoch);
             }
             (ToRelay::Enter { from }, phase) => {

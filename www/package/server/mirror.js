@@ -48,7 +48,7 @@ export class Mirror {
   }
 
   /**
-   * The relay has greeted the node. Earlier releases say nothing about the room.
+   * The relay has greeted the node. Only the greeting of a service's node describes the room.
    * @param {{ offset: number, mirrored?: number }} [room]
    */
   resume({ offset = 0, mirrored } = { offset: 0 }) {

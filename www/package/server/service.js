@@ -201,11 +201,7 @@ export class Service {
     const needsReport = mirror || onOpen || retry || room.announcedAt === -Infinity
     if (outcome && 'index' in outcome && needsReport) {
       const wake = retry === undefined ? outcome.wake : Math.min(retry, outcome.wake ?? Infinity)
-      // Relays of earlier releases read only `mirrored`.
-      this.#announcements.send({
-        report: [name, { left: { ...outcome, wake } }],
-        ...(outcome.isMirrored && { mirrored: [name, outcome.index] }),
-      })
+      this.#report(name, { left: { ...outcome, wake } })
     } else if (retry) this.#report(name, { retry })
     if (room.isWanted) this.#receive({ join: { room: name, isNew: false } })
   }

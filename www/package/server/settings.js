@@ -179,6 +179,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
       seeds: Boolean(seed),
       mirrors: Boolean(mirror),
       opens: Boolean(onOpen),
+      // A relay of 0.5.0 tests for it.
       wakes: true,
     },
     /**
