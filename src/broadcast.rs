@@ -3,8 +3,7 @@
 //! Nothing is stored, merged or sent again. A receiver drops what arrives behind a newer value of
 //! the same sender, so values keep their order on any channel.
 //!
-//! Earlier releases report an unknown kind of message as an error. So a broadcast has the shape of the
-//! relay's message `Guest`, which they all ignore from any other sender.
+//! In frame version 3, a broadcast has the shape of the relay's message `Guest`, with another sender.
 
 use serde::{Deserialize, Serialize};
 

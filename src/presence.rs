@@ -10,8 +10,8 @@
 //!   a room the relay tells whose connection has ended.
 //! - **Numbers** tell late values from newer ones, because channels reorder. They begin at random:
 //!   a tab that is loaded again often gets its old node's id, and must not seem to be late.
-//! - **Frames of their own** (`EVERYONE`) carry it. A host of an earlier build counts and ignores
-//!   them, and loses nothing that would otherwise share the frame.
+//! - **Frames of their own** (`EVERYONE`) carry it. So a newer value can replace one that
+//!   waits, and nothing else is lost with it.
 //! - **The user hears of others at most 60 times a second**, in one event for all: with fifty
 //!   cursors a page would otherwise render 1,500 times a second. The own value is reported at
 //!   once, so that a text field can show it.

@@ -1,6 +1,6 @@
 //! A user's public profile on its way from the relay to the judge.
 //!
-//! A new field would change messages that earlier releases read, so the profile travels inside the
+//! The messages of frame version 3 have no field for it, so the profile travels inside the
 //! claims, as `"name": [id, profile]`. No app has that key there, because relays have always taken it
 //! out. The id and the profile each get a line, so that the core finds them without a JSON parser. No
 //! claim can imitate that: relays write claims without line breaks.

@@ -173,7 +173,7 @@ pub(crate) struct Options {
     #[arg(long, value_name = "MS", default_value_t = 6_000, hide = true)]
     pub(crate) wait_for_data: u64,
     /// How long to keep serving after SIGTERM or SIGINT, in ms, so that a parent that got the same
-    /// signal can save its rooms. It is passed as a variable, which older relays ignore.
+    /// signal can save its rooms.
     #[arg(long, env = "CONFLUX_SIGNAL_DELAY", default_value_t = 0, hide = true)]
     pub(crate) signal_delay: u64,
 

@@ -152,7 +152,7 @@ pub struct Registers {
     pub salt: u64,
     /// Appended to each saved state, for its size.
     pub ballast: Blob,
-    /// Whether half of the states count as exact ([`Machine::check`]). In older releases none does.
+    /// Whether half of the states count as exact ([`Machine::check`]). Otherwise none does.
     pub marks_exact: bool,
     /// Whether most actions count as changes ([`Machine::is_change`]).
     pub has_changes: bool,

@@ -57,7 +57,7 @@ impl Plan {
     pub const STEPS: u64 = 4_000;
 
     /// From this seed on, clients send their first performs right behind `Open` and use `latest`.
-    /// Below it they behave like older clients, which leaders must still serve.
+    /// Below it they do neither, so that the recorded seeds keep their runs.
     pub const CURRENT_CLIENTS: u64 = 10_000_000;
 
     /// See [`Self::CURRENT_CLIENTS`].
@@ -65,7 +65,7 @@ impl Plan {
         self.seed >= Self::CURRENT_CLIENTS
     }
 
-    /// Older clients save no state when actions pause, so their recorded seeds keep their runs.
+    /// Below [`Self::CURRENT_CLIENTS`] nodes save no state when actions pause.
     pub(crate) fn rest_after(&self) -> Option<conflux::raft::Time> {
         conflux::store::Config::default().rest_after.filter(|_| self.has_current_clients())
     }

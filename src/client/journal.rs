@@ -19,8 +19,8 @@ pub(super) fn next_nonce(nonce: u64) -> u64 {
     session_nonce(perform_id(nonce, 0), nonce & 1 == 1)
 }
 
-/// One change of a journal. Earlier releases read IndexedDB too, and delete a journal with any but
-/// the first four kinds. The others are therefore only written to localStorage.
+/// One change of a journal. IndexedDB gets only the first four kinds. The others are only written to
+/// localStorage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Change {
     /// Starts a journal: the session's nonce, and the number of the first perform.

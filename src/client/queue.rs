@@ -86,7 +86,7 @@ impl Queue {
     }
 
     /// The perform with this number was replaced. The next record rewrites the journal, because
-    /// earlier releases could not read a new kind of [`Change`].
+    /// no kind of [`Change`] stands for that.
     pub(super) fn rewrite(&mut self, seq: Seq) {
         (self.begins, self.next.changed) = (true, self.next.changed.min(seq));
     }

@@ -159,7 +159,7 @@ impl Client {
 
     /// Lets the leader drop the outcomes of a session that has been idle since the last `check`, or whose
     /// page may leave its room before the next one. It is sent once for each check and leader, and not
-    /// retried, because leaders of earlier releases ignore it.
+    /// retried, because a lost one only leaves the outcomes there for longer.
     pub(crate) fn take_acknowledgement(
         &mut self,
         order: &dyn Order,

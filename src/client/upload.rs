@@ -1,7 +1,7 @@
 //! How far a session's requests have been sent to one leader, and what must be sent again.
 //!
 //! Silence does not tell a slow connection from a lost message, so a timer only sends a *probe*: a
-//! read, which leaders of every release answer with its number. It travels behind the requests, and
+//! read, which the leader answers with its number. It travels behind the requests, and
 //! its answer behind their acknowledgements. What is unacknowledged by then was lost or declined.
 
 use super::performs::Performs;

@@ -3,8 +3,7 @@
 //! A member answers each newcomer with [`Body::Formed`], and a node that has heard this founds no
 //! cluster. A proposer waits briefly for that answer. If the answer is lost, two clusters exist.
 //! They find each other because leaders broadcast the same message, to which members of another
-//! cluster reply with [`Body::Rival`]. Earlier releases ignore both uses of `Formed` and never send
-//! them, so they never get the reply, which they could not decode.
+//! cluster reply with [`Body::Rival`].
 //!
 //! **Why yielding loses nothing.** A node leaves its cluster only if its own log has no action,
 //! committed or not, and it leaves under a new nonce, which to Raft is a crash. An acknowledged

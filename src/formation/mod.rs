@@ -513,7 +513,7 @@ impl Formation {
                 return self.start_over(from.id);
             }
             Refusal::Replaced | Refusal::OtherSet => {}
-            // A leader of an earlier release answers a hello only after this node has founded a cluster.
+            // Another cluster's answer to a hello may arrive after this node has founded its own.
             Refusal::Full
                 if is_member && self.size() > 1 && !self.roster.contains_key(&from.id) =>
             {

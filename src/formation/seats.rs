@@ -67,7 +67,7 @@ impl Formation {
             return successor.map(Change::Promote);
         }
         let is_wanted = successor.is_some() || learners.is_empty() && self.has_new_ids();
-        // A leader of an earlier release promotes every learner, so there may be too many voters.
+        // A stored log may have too many voters: early releases promoted every learner.
         if !is_wanted && taken == self.size() {
             return None;
         }

@@ -47,7 +47,7 @@ pub enum Kind {
     Elastic {
         /// How many nodes vote at most.
         max_voters: usize,
-        /// What its nodes write. Those of earlier releases write everything.
+        /// What its nodes write. Only the simulator lets them write everything.
         keeps: Keeps,
     },
     /// The host is a guest of a room, whose log a relay keeps.

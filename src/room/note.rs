@@ -1,7 +1,6 @@
-//! What the relay tells guests besides the messages that every release knows.
+//! What the relay tells guests besides the messages of its protocol.
 //!
-//! Earlier releases report an unknown message as an error. So a note travels as the identity of the
-//! guest [`EVERYONE`], which they store and never use.
+//! Frame version 3 has no message for a note, so it travels as the identity of the guest [`EVERYONE`].
 
 use serde::{Deserialize, Serialize};
 

@@ -168,7 +168,7 @@ pub enum ToKeeper {
         /// The answer has the same number.
         number: u64,
     },
-    /// A sign of life that answers no ping. Older relays know this variant, and ignore its field.
+    /// A sign of life that answers no ping.
     Alive {
         /// 0 from the relay: a transfer is in progress. Otherwise the guest offers to judge at once,
         /// with this version of the application, if the room is still empty.

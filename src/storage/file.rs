@@ -15,7 +15,7 @@
 //!
 //! A record is its length (4 bytes, little-endian), a checksum of its contents (8 bytes,
 //! [`hash64`]), and the contents in postcard's encoding. The contents may end with the position of
-//! the newest committed entry, which earlier releases ignore.
+//! the newest committed entry. Records of early releases lack it.
 
 use serde::{Deserialize, Serialize};
 

@@ -23,7 +23,7 @@ pub struct Config {
     /// code than the rest shows something wrong until then.
     pub check_after: Time,
     /// How long actions must pause until a small state is stored, in ms. `None`: only a long log is
-    /// compacted, as in older releases.
+    /// compacted.
     pub rest_after: Option<Time>,
     /// Replaces `check_after` and `rest_after` while all unsaved actions are changes
     /// ([`super::Machine::is_change`]), in ms. `None`: changes count like other actions.
@@ -47,7 +47,7 @@ pub struct Config {
     /// opening one more closes another, and every node must close the same one.
     pub max_sessions: usize,
     /// Whether the first performs are sent right behind `Open`, and an idle guest stops its retry
-    /// timer. Simulators turn it off to behave like older clients.
+    /// timer. Simulators turn it off for the seeds that were recorded without it.
     pub sends_early: bool,
 }
 

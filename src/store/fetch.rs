@@ -7,7 +7,7 @@
 //!
 //! A chunk is asked for once. While it is overdue the node sends *probes*, which are answered with
 //! an empty chunk behind the real one. If that arrives alone, the chunk is asked for again. A probe
-//! asks for bytes beyond the end, so older members answer it too.
+//! asks for bytes far beyond the end.
 //!
 //! Perhaps nobody has a good state any more: all nodes have started anew, with a reducer that makes other
 //! states of the same log. Then each goes on with its own, and the next check finds right what most have.
@@ -19,8 +19,7 @@ use crate::sorted::{SortedMap, SortedSet};
 /// A member that sends no chunk for this many retry intervals is asked no more.
 pub(super) const MAX_SILENT: usize = 4;
 
-/// A probe's offset counts down from here. Older members, whose WebAssembly has 32 bits, take a
-/// greater one for 0.
+/// A probe's offset counts down from here. Every real offset is below half of it.
 const MAX_OFFSET: u64 = u32::MAX as u64;
 
 /// Whether a request with this offset is a probe.

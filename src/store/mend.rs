@@ -108,7 +108,7 @@ impl<S: Clone + PartialEq> Store<S> {
         data: &Blob,
     ) {
         let Some(fetch) = self.fetch.as_mut().filter(|fetch| !fetch.complete) else { return };
-        // An older member answers a probe with the end of its state.
+        // A member whose state ends before the offset that was asked for sends only its end.
         let is_end = total > 0 && offset == total;
         if is_probe(offset) || is_end {
             let is_current = is_end || offset == fetch.probe_offset();

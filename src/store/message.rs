@@ -56,7 +56,7 @@ pub enum Body {
     /// From a client: judge these requests, which are numbered from `first` on. Without requests
     /// the client only asks for the leader's answer, or only acknowledges outcomes.
     Perform {
-        /// The client's session. The id 0 means the session with this nonce; older leaders ignore it.
+        /// The client's session. The id 0 means the session with this nonce.
         session: SessionRef,
         /// The client knows the outcome of every perform before this one.
         ack: Seq,

@@ -13,7 +13,8 @@ const MAX_NONCES: usize = 1 << 16;
 #[derive(Debug, Default)]
 pub(super) struct Openings {
     first: SortedMap<u64, SessionId>,
-    /// The nonces that were addressed as session 0. Others may be reopened: older clients rely on that.
+    /// The nonces that were addressed as session 0. Others may be reopened: no such
+    /// perform has run in them.
     used: SortedSet<u64>,
 }
 

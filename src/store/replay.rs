@@ -4,7 +4,7 @@
 //! The new reducer gets the old actions on the state that `migrate` has made, because its states are
 //! the ones that it knows. But earlier releases of Conflux gave it the old state, and ran `migrate` last.
 //! So where the new reducer fails on an old action or does nothing with any of them, that is tried, too:
-//! the application may have been written for it. A store's changes always come before `migrate`.
+//! stored actions may open in no other way. A store's changes always come before `migrate`.
 
 use super::machine::{Call, Failure};
 use super::reader::LastState;

@@ -1,4 +1,4 @@
-//! What follows an action in its entry. Older releases ignore it, and their entries lack it.
+//! What follows an action in its entry. Entries that older releases have stored lack it.
 
 use crate::raft::Blob;
 

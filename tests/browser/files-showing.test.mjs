@@ -94,7 +94,7 @@ describe('a cached image', () => {
     assert.equal((await page.evaluate('stored()')).length, 39)
   })
 
-  it('is checked alone by a server of an earlier release', async (t) => {
+  it('is checked alone if the request for all states fails', async (t) => {
     const { server, bob, images } = await cached(t, 2)
     await onFile(server, 'DELETE', images[0])
     const page = await bob.open()

@@ -431,7 +431,7 @@ fn a_client_whose_session_was_closed_performs_again_in_order_without_what_timed_
         panic!("{sent:?}")
     };
     assert_ne!(nonce, session.nonce);
-    // This leader ignores it, as older releases do.
+    // This leader ignores it.
     assert_eq!(early, SessionRef { id: 0, nonce });
     let open = encode(&Command::Open { nonce, by: Performer::default() });
     rig.append(3, vec![Rig::command(4, &open)]);

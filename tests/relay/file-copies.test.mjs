@@ -164,7 +164,7 @@ describe('files that are late', { concurrency: 2 }, () => {
     await upload(server, downloads)
   })
 
-  it('ask for themselves if the server is of an earlier release', async (t) => {
+  it('ask for themselves if the request for all states fails', async (t) => {
     const server = Object.assign(await start(t), { lacks: 'states' })
     const { files } = await server.open('bob', 'r')
     const downloads = seeds.map((seed) => files.get(referenceTo(seed)))

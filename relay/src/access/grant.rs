@@ -9,7 +9,7 @@ use crate::Relay;
 use crate::queue::CloseReason;
 use crate::tokens::{Access, Scope};
 
-/// Released clients know this close code, and ask `channel.token` for another token.
+/// With this close code, clients ask `channel.token` for another token.
 const REVOKED: CloseReason =
     CloseReason::Unauthorized("the token was revoked: get one with a later `iat`");
 

@@ -1,6 +1,6 @@
 //! A guest inside the relay that waits for a room's judge and fetches its state.
 //!
-//! It sends the requests of a node that has diverged, so judges of every release can answer.
+//! It sends the requests of a node that has diverged.
 
 use std::sync::Arc;
 use std::time::Duration;

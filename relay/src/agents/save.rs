@@ -1,7 +1,7 @@
 //! Asks a room's judge to save its state.
 //!
-//! The request is a [`Note`] in an ordinary guest's frame. So a relay of an earlier release that owns
-//! the room forwards it, and a judge of an earlier release ignores it.
+//! The request is a [`Note`] in an ordinary guest's frame. So it reaches the judge whichever relay
+//! owns the room.
 
 use std::sync::Arc;
 

@@ -28,7 +28,7 @@ pub(crate) enum Content {
     ToRoom(String, ToRoom),
     /// For the other relay's branch of a room.
     ToBranch(String, ToBranch),
-    /// About services. It has no number, so older relays can drop it without seeing a gap.
+    /// About services. It has no number, so its loss leaves no gap.
     Gossip(Gossip),
 }
 

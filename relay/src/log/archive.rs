@@ -24,7 +24,7 @@ use super::{ArchiveError, Error, Log as _, copies, deletion, history};
 
 /// How an archive begins.
 const MAGIC: &[u8; 8] = b"CfxRoom1";
-/// How an archive with files begins. Older relays cannot import it.
+/// How an archive with files begins.
 const MAGIC_WITH_FILES: &[u8; 8] = b"CfxRoom2";
 /// No row is larger, in bytes.
 const MAX_ROW: usize = 1 << 30;

@@ -2,7 +2,7 @@
 //!
 //! A copy is numbered by the end of its log, as a mirror counts it. It is the rows of an
 //! [archive](super::archive), stored as chunks under a name that is too long for a room. So it needs
-//! no new table, and older relays ignore it.
+//! no new table.
 
 use conflux::encode::encode;
 use conflux::wire::relay::MAX_ID;

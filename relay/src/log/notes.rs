@@ -1,6 +1,6 @@
 //! Numbers under text keys, in which the logs keep what is not a record or a snapshot.
 //!
-//! In a database they are rows of `conflux_about`, which older relays ignore. A new table would stop
+//! In a database they are rows of `conflux_about`. A new table would stop
 //! the upgrade of a relay whose database user may not create tables.
 
 use std::collections::BTreeMap;

@@ -1,7 +1,7 @@
 //! Finds the key that has signed a token, and decodes the claims.
 //!
 //! `jsonwebtoken` verifies the signature. Its `decode` is not used, because it rejects headers that
-//! released relays accept: `"alg": "Ed25519"` (RFC 9864) and a numeric `kid`.
+//! some issuers write: `"alg": "Ed25519"` (RFC 9864) and a numeric `kid`.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

@@ -32,9 +32,9 @@ impl World {
     /// A tab that shows its so many-th page, which has not started yet.
     pub(super) fn new_tab(&self, page: u32, seed: u64, clock: Clock) -> Tab {
         let version = self.release;
-        // In some runs half of the tabs were opened before an update of Conflux.
-        let is_old = self.plan.seed.is_multiple_of(4) && seed.is_multiple_of(2);
-        let keeps = if is_old { Keeps::Everything } else { Keeps::Relied };
+        // In some runs half of the tabs also write as learners. Recorded seeds depend on that.
+        let writes_all = self.plan.seed.is_multiple_of(4) && seed.is_multiple_of(2);
+        let keeps = if writes_all { Keeps::Everything } else { Keeps::Relied };
         let settings = Settings {
             cluster: "c".into(),
             kind: Kind::Elastic { max_voters: self.conditions.max_voters, keeps },

@@ -4,7 +4,7 @@
 use conflux_sim::parallel::quiet_panics;
 use conflux_sim::plan::{Plan, Report, Simulator};
 
-/// `few` seeds, or `$CONFLUX_SEEDS`: a quarter with older clients, the rest with current ones.
+/// `few` seeds, or `$CONFLUX_SEEDS`: a quarter below [`Plan::CURRENT_CLIENTS`], the rest from there on.
 pub(crate) fn seeds(few: usize) -> impl Iterator<Item = u64> {
     let count = std::env::var("CONFLUX_SEEDS").map_or(few, |all| all.parse().expect("a number"));
     (1..).take(count / 4).chain(Plan::CURRENT_CLIENTS..).take(count)

@@ -22,8 +22,7 @@ pub struct Life {
 }
 
 impl Life {
-    /// The start and the end of a deleted room's log. No record fits behind it, and relays of
-    /// earlier releases refuse such a log as damaged.
+    /// The start and the end of a deleted room's log. No record fits behind it.
     pub const TOMBSTONE: Position = Position { index: 0, epoch: Epoch::MAX >> 1 };
 
     /// The log that ends at `end` makes way for an empty or an imported one.

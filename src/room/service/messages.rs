@@ -15,7 +15,7 @@ pub type RelayId = u64;
 /// From a branch to the room.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum ToRoom {
-    /// A guest has connected, or has new claims. In that case an older relay makes it reconnect.
+    /// A guest has connected, or has new claims.
     Arrived(Visitor),
     /// A guest has everything up to here, and wants every record from now on. Answered with
     /// [`ToBranch::Follow`] or [`ToBranch::Behind`].

@@ -7,7 +7,7 @@ use crate::raft::Blob;
 use crate::room::protocol::{ConnectionId, FromRelay, GuestId};
 
 /// Connections with smaller numbers serve HTTP requests. A field for that would change the messages
-/// that older relays read.
+/// between relays.
 const FIRST_USER: ConnectionId = 1 << 48;
 
 /// A number for a new connection.

@@ -128,7 +128,7 @@ impl Cluster {
         Self::with(size, |_| ())
     }
 
-    /// The same, but nodes store no state after a pause, as with a large state or an older release.
+    /// The same, but nodes store no state after a pause, as with a large state.
     pub fn without_rest(size: u64) -> Self {
         Self::with(size, |cluster| cluster.config.rest_after = None)
     }

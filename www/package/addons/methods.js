@@ -40,7 +40,7 @@ const run = (schema, value) => {
 }
 
 /**
- * A `null` stands for `undefined` if the caller says so. HTTP requests and pages of earlier releases
+ * A `null` stands for `undefined` if the caller says so. HTTP requests and old stored performs
  * cannot say it, so a schema that refuses one of the two gets the other.
  * @type {(schema: Schema, value: unknown, wasUndefined: boolean) => Result}
  */
@@ -89,8 +89,8 @@ export const withArgs = (schemas, method) => {
 }
 
 /**
- * Whether a method's caller has the `judge` role. Only the relay sets this claim. Memory rooms and
- * earlier relays do not, but there a judge still knows itself.
+ * Whether a method's caller has the `judge` role. Only the relay sets this claim. Memory rooms
+ * do not, but there a judge still knows itself.
  * @param {Judge} node
  */
 const isServer = (node) => {

@@ -8,7 +8,7 @@ import { emit } from './events.js'
 
 /** @import { Context } from './context.js' */
 
-/** Marks the broadcast with a node's start. It is not JSON, so older releases ignore it. */
+/** Marks the broadcast with a node's start. It is not JSON, so no broadcast of the app looks like it. */
 const STARTED = 'started '
 
 export class Builds {

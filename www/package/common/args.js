@@ -3,8 +3,7 @@
 // value, such as the year 1970.
 //
 // If an argument is `undefined`, the JSON is followed by one character for each argument: a tab for
-// `undefined`, and otherwise a space. Earlier releases ignore that whitespace, so their judges see
-// the same arguments as before.
+// `undefined`, and otherwise a space. The text is still valid JSON.
 
 const [UNDEFINED, DEFINED] = ['\t', ' ']
 

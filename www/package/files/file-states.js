@@ -41,7 +41,7 @@ export class FileStates {
   })
 
   /**
-   * Rejects if the relay cannot say, as one of an earlier release cannot.
+   * Rejects if the relay cannot say.
    * @type {(id: string) => Promise<FileState | undefined>}
    */
   async get(id) {

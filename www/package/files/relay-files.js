@@ -40,8 +40,8 @@ const REFUSALS = {
   UNSUPPORTED: 'UNSUPPORTED',
 }
 /**
- * The same for those that another token or another relay may not repeat. A relay of an earlier
- * release lacks the route.
+ * The same for those that another token or another relay may not repeat. `NOT_FOUND` means
+ * that the server lacks the route.
  * @type {Record<string, string>}
  */
 const RETRYABLE = {

@@ -68,7 +68,6 @@ impl File {
     /// What remains of a removed file.
     pub(crate) const REMOVED: Self = Self { upload: 0, size: 0, received: 0, is_verified: false };
     /// What remains after a cleanup. No user has asked for this removal, so any upload undoes it.
-    /// Older relays take it for [`Self::REMOVED`].
     pub(crate) const CLEANED_UP: Self = Self { received: 1, ..Self::REMOVED };
 
     /// A new upload.
