@@ -54,7 +54,7 @@ const STANDALONE = [
   'yjs.js',
 ]
 /** Published only as part of a CommonJS bundle. */
-const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redis-names.js']
+const NODE_ONLY = ['memoryroom.js', 'redis.js']
 
 /**
  * Imports these source files from conflux.js.

@@ -1,34 +1,10 @@
-// Clusters on different databases of one real Redis server, also beside released nodes.
+// Clusters on different databases of one real Redis server.
 import assert from 'node:assert/strict'
-import { cp, mkdtemp, rm } from 'node:fs/promises'
-import { createRequire } from 'node:module'
-import os from 'node:os'
-import path from 'node:path'
-import { after, describe, it } from 'node:test'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { describe, it } from 'node:test'
 import { createClient } from 'redis'
 import { needs } from '../needs.mjs'
-import { release } from '../releases.mjs'
 import { startRedis } from './servers.mjs'
-import {
-  closeAll,
-  freePort,
-  imported as current,
-  methods,
-  packageDir,
-  reduce,
-  until,
-} from './support.mjs'
-
-// This build with the released Redis channel, unless the whole of that release is built.
-const copy = await mkdtemp(path.join(os.tmpdir(), 'conflux-released-'))
-after(() => rm(copy, { recursive: true }))
-await cp(packageDir, copy, { recursive: true })
-await cp(
-  new URL('../released/1d45822/redis.cjs.txt', import.meta.url),
-  path.join(copy, 'redis.cjs'),
-)
-const released = release('1d45822').conflux ?? createRequire(import.meta.url)(copy)
+import { closeAll, freePort, imported as conflux, methods, reduce } from './support.mjs'
 
 const IDS = ['a', 'b', 'c']
 
@@ -42,7 +18,7 @@ const setUp = async (t) => {
     admin.destroy()
     await stop()
   })
-  const start = (conflux, database, id) => {
+  const start = (database, id) => {
     const channel = {
       name: 'redis',
       channelName: 'app',
@@ -61,86 +37,31 @@ const assertStates = async (nodes, expected) => {
   for (const node of nodes) assert.deepEqual(node.getState(), expected)
 }
 
-/**
- * Replaces the nodes one by one. They store nothing, so the state only survives if old and new
- * nodes talk.
- */
-const roll = async (nodes, replacement) => {
-  await nodes[0].perform('append', ['before'])
-  for (const [index, id] of IDS.entries()) {
-    await until(
-      nodes,
-      () =>
-        nodes.every(
-          (node) => node.status().members.length === 3 && node.status().learners.length === 0,
-        ),
-      'three voters',
-    )
-    await nodes[index].perform('append', [id])
-    await nodes[index].close()
-    nodes[index] = replacement(id)
-    await nodes[index].ready
+const assertSeparate = async ({ start, errors }) => {
+  const clusters = []
+  for (const database of [0, 1, 2]) {
+    clusters.push(IDS.map((id) => start(database, id)))
+    await clusters[database][0].perform('append', [`on ${database}`])
   }
-  await assertStates(nodes, ['before', ...IDS])
+  for (const [database, nodes] of clusters.entries()) await assertStates(nodes, [`on ${database}`])
+  assert.deepEqual(errors, [])
 }
 
-describe('Redis databases', { timeout: 300_000 }, () => {
-  for (const [name, conflux] of Object.entries({ current, released })) {
-    it(
-      `separate staging from a production cluster of ${name} nodes`,
-      { skip: needs('redis') },
-      async (t) => {
-        const { start, errors } = await setUp(t)
-        const clusters = []
-        for (const [database, build] of [conflux, current, current].entries()) {
-          clusters.push(IDS.map((id) => start(build, database, id)))
-          await clusters[database][0].perform('append', [`on ${database}`])
-        }
-        for (const [database, nodes] of clusters.entries())
-          await assertStates(nodes, [`on ${database}`])
-        assert.deepEqual(errors, [])
-      },
-    )
-  }
+describe('Redis databases', { timeout: 300_000, skip: needs('redis') }, () => {
+  it('separate clusters of the same name', async (t) => assertSeparate(await setUp(t)))
 
-  it('allow a rolling upgrade on database 0', { skip: needs('redis') }, async (t) => {
-    const { start } = await setUp(t)
-    await roll(
-      IDS.map((id) => start(released, 0, id)),
-      (id) => start(current, 0, id),
-    )
+  it('separate them where CLIENT LIST is forbidden, whoever else subscribes', async (t) => {
+    const server = await setUp(t)
+    await server.admin.aclSetUser('default', ['-@dangerous'])
+    await assert.rejects(server.admin.clientList(), /NOPERM/)
+    await server.admin.subscribe('conflux:app', () => {})
+    await assertSeparate(server)
   })
 
-  it(
-    'allow a rolling upgrade on database 1, which then leaves the names of database 0',
-    { skip: needs('redis') },
-    async (t) => {
-      const { start, admin } = await setUp(t)
-      const staging = IDS.map((id) => start(released, 1, id))
-      await roll(staging, (id) => start(current, 1, id))
-      while ((await admin.pubSubChannels('conflux:app')).length > 0) await sleep(50)
-      await assertStates(
-        IDS.map((id) => start(current, 0, id)),
-        [],
-      )
-      await assertStates(staging, ['before', ...IDS])
-    },
-  )
-
-  it(
-    'allow a rolling upgrade if CLIENT LIST is forbidden, and the nodes report that they are not separate yet',
-    { skip: needs('redis') },
-    async (t) => {
-      const { start, admin, errors } = await setUp(t)
-      await admin.aclSetUser('default', ['-@dangerous'])
-      await roll(
-        IDS.map((id) => start(released, 1, id)),
-        (id) => start(current, 1, id),
-      )
-      assert.match(
-        errors.find(({ code }) => code === 'REDIS').message,
-        /NOPERM.*allow its user PUBSUB NUMSUB and CLIENT LIST/,
-      )
-    },
-  )
+  it('have the marker channel that nodes of 0.5.0 test for', async (t) => {
+    const { start, admin } = await setUp(t)
+    await Promise.all(IDS.map((id) => start(0, id).ready))
+    const counts = await admin.pubSubNumSub(['conflux:app', 'conflux:app:'])
+    assert.deepEqual(Object.values(counts), [3, 3])
+  })
 })

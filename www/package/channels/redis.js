@@ -2,7 +2,6 @@
 import { backoff } from '../common/backoff.js'
 import { bytes, outage, place, requirePeer } from '../common/channel.js'
 import { fail } from '../common/errors.js'
-import { hasLegacyNodes, prefixOf, subscriptionsOf } from './redis-names.js'
 
 /** @import { RedisClientType } from 'redis' */
 /** @import { Channel, Platform, Report } from '../common/channel.js' */
@@ -23,11 +22,13 @@ const refused = (where, why) =>
   `${where} refuses a command that this node needs (${why}): its user must be allowed to publish and subscribe to channels that begin with \`conflux:\`; until then this node receives nothing, and keeps retrying`
 
 /**
- * @param {string} where
- * @param {unknown} why
+ * The channel for broadcasts, and the prefix of all others. Pub/Sub ignores the selected database, so
+ * the name contains its number, except for database 0.
+ * @param {string} room
+ * @param {number} database
  */
-const notSeparated = (where, why) =>
-  `${where} does not report whether nodes of an earlier release use this database (${why}), so this node also talks to nodes with the same \`channelName\` on other databases: allow its user PUBSUB NUMSUB and CLIENT LIST`
+const prefixOf = (room, database) =>
+  database === 0 ? `conflux:${room}` : `conflux:${room}:@db${database}`
 
 /**
  * @param {{ connectionString?: string }} options
@@ -38,7 +39,7 @@ const notSeparated = (where, why) =>
 export const redis = ({ connectionString: url }, platform, report) => {
   const { createClient } = requirePeer(platform, 'redis', 'redis')
   const where = `the Redis server at ${place(url ?? 'redis://localhost:6379')}`
-  const [down, undecided] = [outage(report, 'REDIS', where), outage(report, 'REDIS', where)]
+  const down = outage(report, 'REDIS', where)
   // No offline queue: frames that cannot be sent now would be useless later.
   const client = () => {
     let made
@@ -89,14 +90,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
    * @type {Set<RedisClientType>}
    */
   const silent = new Set()
-  const database = publisher.options?.database ?? 0
-  /**
-   * The prefixes under which this node publishes.
-   * @type {Set<string>}
-   */
-  const prefixes = new Set()
-  // The publisher is the client that asks for legacy nodes.
-  const canSubscribe = () => subscriber.isReady && (database === 0 || publisher.isReady)
+  let prefix = ''
   const isConnected = () => publisher.isReady && subscriber.isReady && isSubscribed
   /** @param {unknown} error */
   const refuses = (error) => {
@@ -114,26 +108,12 @@ export const redis = ({ connectionString: url }, platform, report) => {
         .then(() => silent.delete(publisher))
         .catch((error) => publisher.isReady && refuses(error))
   }
-  /** @param {string} room */
-  const needsLegacyNames = (room) =>
-    hasLegacyNodes(publisher, room, database).catch((error) => {
-      // Any other error may be temporary, and must not join the clusters of two databases.
-      if (
-        !/^NOPERM|^ERR .*(unknown|unsupported|not (allowed|available|supported))/i.test(
-          error.message,
-        )
-      )
-        throw error
-      undecided.begins(error, notSeparated)
-      return true
-    })
   return {
     get connected() {
       return isConnected()
     },
     connect(id, receive, changed, room) {
-      const [own, legacy] = [prefixOf(room, database), prefixOf(room, 0)]
-      prefixes.add(own)
+      prefix = prefixOf(room, publisher.options?.database ?? 0)
       /** @param {Buffer} frame */
       const hear = (frame) => {
         silent.delete(subscriber)
@@ -143,28 +123,20 @@ export const redis = ({ connectionString: url }, platform, report) => {
         if (isConnected()) down.ends()
         changed()
       }
-      const followLegacyNodes = async () => {
-        if (await needsLegacyNames(room)) {
-          await subscriber.subscribe(subscriptionsOf(legacy, id), hear, true)
-          prefixes.add(legacy)
-        } else if (prefixes.delete(legacy)) {
-          await subscriber.unsubscribe(subscriptionsOf(legacy, id), hear, true)
-        }
-      }
       // Everyone's frames arrive on one Redis channel, those for this node on another.
       const subscribe = async () => {
         clearTimeout(retry)
-        if (isSubscribed || closed || !canSubscribe()) return
+        if (isSubscribed || closed || !subscriber.isReady) return
         try {
-          // First, so that new nodes do not form a cluster of their own beside the legacy nodes.
-          if (database !== 0) await followLegacyNodes()
-          await subscriber.subscribe(subscriptionsOf(own, id), hear, true)
+          // Nothing is published on the third. A node of 0.5.0 tests for it, and would otherwise join
+          // this cluster from another database.
+          await subscriber.subscribe([prefix, `${prefix}:${id}`, `${prefix}:`], hear, true)
           isSubscribed = true
           attempt = 0
           update()
         } catch (error) {
           // With a lost connection it is tried again as soon as there is another one.
-          if (!canSubscribe() || closed) return
+          if (!subscriber.isReady || closed) return
           refuses(error)
           retry = setTimeout(subscribe, backoff(RETRIES, attempt++))
         }
@@ -181,8 +153,6 @@ export const redis = ({ connectionString: url }, platform, report) => {
         changed()
       }
       heart = setInterval(() => {
-        // After a failure, the next heartbeat asks again.
-        if (database !== 0 && isConnected()) followLegacyNodes().catch(() => {})
         for (const one of [publisher, subscriber]) {
           const wasSilent = silent.delete(one)
           if (!one.isReady) continue
@@ -205,7 +175,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
         })
         one.on('ready', () => {
           update()
-          subscribe()
+          if (one === subscriber) subscribe()
         })
         one.connect().catch(() => {})
       }
@@ -221,7 +191,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
           .catch(() => {})
       }
     },
-    send: (to, frame) => prefixes.forEach((prefix) => publish(`${prefix}:${to}`, frame)),
-    broadcast: (frame) => prefixes.forEach((prefix) => publish(prefix, frame)),
+    send: (to, frame) => publish(`${prefix}:${to}`, frame),
+    broadcast: (frame) => publish(prefix, frame),
   }
 }
