@@ -60,12 +60,12 @@ describe('an application with its own socket.io server', () => {
     })
   }
 
-  it('on another path leaves released nodes, which do not mark their requests, to Conflux', async (t) => {
+  it('on another path leaves the nodes to Conflux', async (t) => {
     const server = http.createServer()
     new Server(server, { path: '/chat' })
     t.after(enhance(server))
     const host = await listen(server)
-    await assertClusterWorks(host, [io, (_, options) => io(host, options)])
+    await assertClusterWorks(host, [io, io])
   })
 })
 

@@ -2,20 +2,13 @@
 // on the same path and attached earlier or later. If both answered a WebSocket request, the process
 // would crash.
 //
-// Nodes mark their requests with `conflux=1`. Nodes of earlier releases do not, so Conflux also
-// takes unmarked requests that no other socket.io server takes.
+// Nodes mark their requests with `conflux=1`.
 'use strict'
 
 /** @import { IncomingMessage, Server, ServerResponse } from 'node:http' */
 
 /** @param {IncomingMessage} request */
 const isMarked = ({ url = '' }) => /[?&]conflux=1(&|$)/.test(url)
-
-/**
- * socket.io stores the parsed query on a request as soon as it takes it.
- * @param {IncomingMessage} request
- */
-const isTaken = (request) => '_query' in request
 
 /**
  * @param {any} io a socket.io server that is not attached yet
@@ -52,16 +45,10 @@ const attachShared = (io, server) => {
   server.off('upgrade', upgrade)
   server.prependListener('upgrade', (request, socket, head) => {
     if (server.listenerCount('upgrade') === 1) return upgrade(request, socket, head)
-    // socket.io would close this connection if the application took more than a second to accept
-    // it.
-    if (!request.url?.startsWith(io.path())) return
-    if (isMarked(request)) {
-      upgrade(request, socket, head)
-      // An event cannot be stopped, but the other listeners ignore a path that is not theirs.
-      request.url = `/conflux${request.url}`
-    } else {
-      process.nextTick(() => isTaken(request) || upgrade(request, socket, head))
-    }
+    if (!isMarked(request) || !request.url?.startsWith(io.path())) return
+    upgrade(request, socket, head)
+    // An event cannot be stopped, but the other listeners ignore a path that is not theirs.
+    request.url = `/conflux${request.url}`
   })
 }
 
