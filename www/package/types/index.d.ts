@@ -521,8 +521,8 @@ export interface Status {
   reason: string | null
   /**
    * The role that the room has granted: the token's, or `write` on a relay without tokens. It is
-   * kept during an outage. `null` before the first connection, while the token is refused, outside
-   * rooms, and with an older relay.
+   * kept during an outage. `null` before the first connection, while the token is refused, and
+   * outside rooms.
    */
   access: 'read' | 'write' | 'judge' | null
   /** Set by `simulate`. */
@@ -833,7 +833,7 @@ export interface Node<State, M extends Methods = Methods> extends Sealer {
   readonly optimistic: boolean
   /**
    * The shared time, in ms since 1970. In a room it is the relay's clock, to within half a round
-   * trip. Before the first connection, with an older relay and in clusters, it is the local clock.
+   * trip. Before the first connection and in clusters, it is the local clock.
    * Inside a method, read `this.now` instead.
    */
   readonly now: () => number
