@@ -23,7 +23,8 @@ export const serve = async (t, folder, routes = {}) => {
     )
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  t.after(() => server.close().closeAllConnections())
+  // It is not closed: the test's pages close in later hooks, and may be downloading until then.
+  t.after(() => void server.unref())
   return `http://127.0.0.1:${server.address().port}`
 }
 
