@@ -8,15 +8,14 @@ const passwords = new Map(Object.entries(JSON.parse(process.env.PASSWORDS || '{}
 const secret = process.env.SESSION_SECRET || randomUUID()
 const userOf = (request: Request): string | undefined => request.session?.user
 
-export const session = cookieSession({ secret, sameSite: 'lax' })
-
 export const authorize: Authorize = (request: Request) => {
   const user = userOf(request)
   return user ? { sub: user, name: user, role: 'write' } : null
 }
 
 export const login = express()
-login.use('/api', session, express.urlencoded())
+login.use(cookieSession({ secret, sameSite: 'lax' }))
+login.use('/api', express.urlencoded())
 
 login.post('/api/login', (request, response) => {
   const { user, password } = request.body ?? {}

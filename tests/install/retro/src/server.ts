@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { runEffects } from 'conflux-wasm/effects'
-import type { ServerOptions } from 'conflux-wasm/server'
+import type { Server, ServerOptions } from 'conflux-wasm/server'
+import express from 'express'
 import type { Board } from './board'
-import { authorize, login, session } from './login'
+import { authorize, login } from './login'
 import { methods } from './methods'
 import { reduce } from './reducer'
 import { summarize } from './summarize'
@@ -11,7 +12,6 @@ export default {
   rooms: 'retro',
   methods,
   reduce,
-  middleware: [session],
   authorize,
   relayArgs: ['--files', '1000000000'],
   onOpen({ node }) {
@@ -37,4 +37,4 @@ export default {
   },
 } satisfies ServerOptions<Board, typeof methods>
 
-export const routes = () => login
+export const routes = (server: Server) => express().use(login, server.express())
