@@ -31,7 +31,7 @@ const rulesOf = (kind, { version, migrate }) => ({
     const { items, migrations } = migrate({ items: [], migrations: [], ...stored }, from)
     return { items: items.map((item) => ({ ...item, stamp: Math.random() })), migrations }
   },
-  ...(kind !== 'document' && { sync: ['items', 'migrations'], merge: kind === 'store' }),
+  ...(kind !== 'document' && { sync: ['items', 'migrations'] }),
 })
 
 /** Runs in the page. */
@@ -136,7 +136,6 @@ for (const [kind, options] of [
   ['document', {}],
   ['document', { isInTabs: true }],
   ['store', { offline: 'ann' }],
-  ['store without merge', { offline: 'ann' }],
 ]) {
   for (const seed of SEEDS) {
     it(`unsent edits follow the releases: ${kind}, ${JSON.stringify(options)}, seed ${seed}`, async (t) =>

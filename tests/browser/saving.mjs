@@ -83,13 +83,13 @@ export const clickAndClose = async (opener, options, before, script) => {
   await Promise.all([popup.waitForEvent('close'), popup.mouse.click(5, 5).catch(() => {})])
 }
 
-export const expectState = async (page, words) => {
+export const expectState = async (page, words, rejected = []) => {
   await page.waitForFunction(
     `node.getState().length >= ${words.length} && stored() === 0 && node.status().pending === 0`,
   )
   assert.deepEqual(await page.evaluate('node.read().then(() => [node.getState(), refused])'), [
     words,
-    [],
+    rejected,
   ])
 }
 

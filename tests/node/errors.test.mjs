@@ -19,8 +19,6 @@ const NO_CODES = [
   'DELETE', 'GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'SIGKILL',
   // Of the HTTP API. An app waits instead.
   'FILE_NOT_FOUND',
-  // Redis commands.
-  'CLIENT', 'LIST', 'NUMSUB', 'PUBSUB', 'TYPE',
 ]
 
 const page = await readFile('docs/errors.md', 'utf8')
