@@ -141,7 +141,7 @@ export const MISTAKES = [
   {
     name: 'cleared-data-unnoticed',
     why: "a page appends to a log that was deleted with the site's data",
-    failure: /neither applied nor reported|does not show/,
+    failure: /neither applied nor reported|does not show|overtakes/,
     conditions: { isRoom: true, offline: true, users: 'none', wipes: 'site' },
     file: 'queue.js',
     from: 'if (!continues && last > 0) throw CLEARED',
