@@ -1,7 +1,10 @@
 // Servers and pages of the app in ../app-life.mjs, which can be killed at a chosen moment.
+import { createRequire } from 'node:module'
+import path from 'node:path'
 import WebSocket from 'ws'
 import { appOf } from '../app-life.mjs'
 import { readFlow } from '../browser/wiretap.mjs'
+import { packageDir } from '../node/support.mjs'
 import { sign } from './backend.mjs'
 import { serve } from './service.mjs'
 import { join } from './support.mjs'
@@ -73,10 +76,11 @@ export const openPage = (t, relay, build, { room = 'doc-1', role = 'write', ...o
 
 /**
  * A slow reducer causes an early snapshot, and on a busy machine any reducer seems slow. This makes
- * the clock stand still while synchronous code runs.
+ * the nodes' clock, which is not the global one, stand still while synchronous code runs.
  */
 export const ignoreSlowCode = () => {
-  const realNow = performance.now.bind(performance)
+  const { performance } = createRequire(import.meta.url)(path.resolve(packageDir, 'idle.cjs'))
+  const realNow = performance.now
   let now
   performance.now = () => {
     if (now === undefined) queueMicrotask(() => (now = undefined))
