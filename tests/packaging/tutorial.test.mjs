@@ -1,7 +1,7 @@
 // Follows docs/tutorial.md in one project, which keeps its data from step to step.
 // retro.test.mjs tests the components that the tutorial copies.
 import assert from 'node:assert/strict'
-import { readFileSync, readdirSync } from 'node:fs'
+import { readFileSync, readdirSync, rmSync } from 'node:fs'
 import { it } from 'node:test'
 import { openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
@@ -46,8 +46,12 @@ const step = (number, test) =>
   it(`${number}. ${steps[number - 1].title}`, async (t) => {
     project.write(steps[number - 1].files)
     await project.run('tsc')
+    // With the last step's cache, Vite would find a new import only while a page loads. It would
+    // then abort the page's download of the engine, and reload the page.
+    rmSync(`${project.cwd}/node_modules/.vite`, { recursive: true, force: true })
     const server = await project.serve(t)
     await test(t, (address = boardAt(server.address)) => openDevice(t, address), server)
+    assert.doesNotMatch(server.log, /optimized dependencies changed/)
   })
 
 it('ends with the files of the example', () => {
