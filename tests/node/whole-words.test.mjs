@@ -90,6 +90,14 @@ it('a browser without `Intl.Segmenter` finds the words of scripts with spaces', 
   assert.deepEqual(stepsBetween('हम सोमवार को', 'हम मंगलवार को'), [['सोमवार', 'मंगलवार']])
 })
 
+it('a Node.js with small ICU never calls `Intl.Segmenter`, which crashes there', (t) => {
+  const config = Object.getOwnPropertyDescriptor(process, 'config')
+  t.after(() => Object.defineProperty(process, 'config', config))
+  Object.defineProperty(process, 'config', { value: { variables: { icu_small: true } } })
+  t.mock.method(Intl.Segmenter.prototype, 'segment', () => assert.fail('a segmentation fault'))
+  assert.deepEqual(stepsBetween('on Monday', 'on Tuesday'), [['Monday', 'Tuesday']])
+})
+
 describe('a Windows line break', () => {
   it('stays whole if it is created while somebody types at the end of the line', async (t) => {
     const texts = ['one\r\ntwo', 'one!\ntwo']

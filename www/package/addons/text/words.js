@@ -16,12 +16,18 @@ const MAX_WORD = 64
 let segmenter
 
 /**
+ * Firefox has `Intl.Segmenter` since version 125. A Node.js with small ICU has the class without its
+ * data, and `segment()` ends the process (nodejs/node#51752).
+ */
+const canSegment = () => Intl.Segmenter && !globalThis.process?.config?.variables?.icu_small
+
+/**
  * The word at an offset. `Intl.Segmenter` has dictionaries for the scripts without spaces, and
- * keeps the parts of an emoji together. Firefox has it since version 125.
+ * keeps the parts of an emoji together.
  * @type {(text: string, at: number) => { index: number, segment: string } | undefined}
  */
 const segmentAt = (text, at) => {
-  if (Intl.Segmenter) {
+  if (canSegment()) {
     segmenter ??= new Intl.Segmenter('en', { granularity: 'word' })
     return segmenter.segment(text).containing(at)
   }
