@@ -19,7 +19,7 @@ let segmenter
  * Firefox has `Intl.Segmenter` since version 125. A Node.js with small ICU has the class without its
  * data, and `segment()` ends the process (nodejs/node#51752).
  */
-const canSegment = () => Intl.Segmenter && !globalThis.process?.config?.variables?.icu_small
+const canSegment = () => Intl.Segmenter && !Object(globalThis.process?.config?.variables).icu_small
 
 /**
  * The word at an offset. `Intl.Segmenter` has dictionaries for the scripts without spaces, and
