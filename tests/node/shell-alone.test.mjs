@@ -227,7 +227,7 @@ describe('options', () => {
     const elastic = { channel, cluster: 'c', clusterSize: undefined }
     assert.deepEqual(stores(elastic), ['tabs c', 'page true'])
     assert.deepEqual(stores({ ...elastic, clusterSize: null, members: null }), ['tabs c', 'page true'])
-    assert.deepEqual(stores({ ...elastic, members: ['a'] }), ['page false'])
+    assert.deepEqual(stores({ ...elastic, members: ['a'], storage: 'memory' }), ['page false'])
     assert.deepEqual(stores({ ...elastic, clusterSize: 1 }), ['page false'])
     assert.deepEqual(stores({ clusterSize: undefined }), ['page false'], 'another channel')
     assert.deepEqual(stores({ storage: { name: 'file', path: 'p' } }), ['files p', 'page false'])

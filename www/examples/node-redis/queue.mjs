@@ -5,6 +5,7 @@ export const join = (id) =>
   conflux({
     id,
     members: ['ada', 'bob', 'cem'],
+    storage: 'memory', // the example starts with an empty queue each time
     channel: { name: 'redis', channelName: 'jobs', connectionString: process.env.REDIS_URL },
     methods: {
       add: (names) => ({ type: 'ADDED', names }),

@@ -1,7 +1,7 @@
 // Starts a node: channel, core and storage for each kind of cluster.
 import { fail } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
-import { checkFunction } from '../common/options.js'
+import { checkFunction, invalid } from '../common/options.js'
 import { appOf } from '../storage/owner.js'
 import { Records } from '../storage/records.js'
 import { Builds } from './builds.js'
@@ -257,6 +257,12 @@ const startCore = (context, checked, transport) => {
  * @type {(context: Context, checked: PlainOptions, own: Storage) => (() => Storage) | undefined}
  */
 const storageOpener = (context, checked, own) => {
+  // Members are meant to restart, and would come back without what they have acknowledged.
+  if (checked.members && !checked.storage && checked.channel?.name !== 'memory') {
+    throw invalid(
+      "`storage` is required with `members`: pass a folder, or 'memory' to lose the state on exit",
+    )
+  }
   // The core reports any other name.
   if (checked.storage?.name === 'custom') {
     for (const name of /** @type {const} */ (['read', 'append', 'replace']))
