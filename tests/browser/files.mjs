@@ -25,7 +25,7 @@ export const browser = await launch()
 after(() => browser.close())
 
 export const startRelay = (t, args = [], options = {}) =>
-  relay(t, ['--auth-key', 'key', '--allow-origin', origin, ...FILES, ...args], {
+  relay(t, ['--judges', 'all', '--auth-key', 'key', '--allow-origin', origin, ...FILES, ...args], {
     cwd: folderWith({ key: secret }),
     ...options,
   })
@@ -42,9 +42,10 @@ export const device = async (t, server, user, limits) => {
     link,
     url,
     user,
+    role: 'write',
     async blank() {
       const page = await load(await openPage(context, origin))
-      const token = sign({ roomPrefix: '', sub: self.user })
+      const token = sign({ roomPrefix: '', sub: self.user, role: self.role })
       await page.evaluate((token) => void (document.cookie = `token=${token}`), token)
       return page
     },

@@ -226,6 +226,7 @@ describe('in a room', () => {
       id: file.id,
     })
     ann.link.set({ isDown: false })
+    ann.role = 'judge'
     const next = await ann.open()
     await eventually(next, 'told.length > 0')
     assert.deepEqual(
@@ -292,7 +293,8 @@ describe('in a room', () => {
       await sizeOf(page, files[2]),
     ]
     assert.deepEqual(sizes, [400_000, 'TimeoutError', 400_000])
-    await author.evaluate((file) => globalThis.files.remove(file), files[0])
+    const removal = { token: judgeToken(), room: 'r', id: files[0].id }
+    await call(server, 'DELETE /api/rooms/{room}/files/{id}', removal)
     await goOnline(bob, page)
     await stores(page, ['cached'])
     assert.equal(await sizeOf(page, files[0]), 'NOT_FOUND')

@@ -73,7 +73,7 @@ describe('files.copy', { concurrency: 2 }, () => {
     })
     const ann = await server.open('ann', 'private')
     const [image, removed] = [await ann.files.add(photo(1, 10)), await ann.files.add(photo(2, 10))]
-    await ann.files.remove(removed)
+    await server.fetch(`/api/rooms/private/files/${removed.id}`, { method: 'DELETE' })
     for (const [user, file, from, code, message] of [
       ['bob', image, 'private', 'FORBIDDEN', /cannot read the room "private"/],
       ['cat', image, 'private', 'FORBIDDEN', /role is `read`/],

@@ -209,7 +209,8 @@ it('createServer has files behind `authorize`, also for its own nodes after a re
   process.kill(relaysOf(data)[0], 'SIGKILL')
   const thumbnail = await own.add(photo(2, 1000))
   assert.equal(await hashOf(await openFiles(ann).get(thumbnail)), thumbnail.id)
-  await openFiles(ann).remove(file)
+  await assert.rejects(openFiles(ann).remove(file), { code: 'FORBIDDEN' })
+  await own.remove(file)
   await assert.rejects(own.get(file), { code: 'NOT_FOUND' })
 })
 

@@ -211,7 +211,15 @@ pub(super) async fn download(target: Target, headers: HeaderMap) -> Result<Respo
     Ok((StatusCode::PARTIAL_CONTENT, range, response).into_response())
 }
 
-pub(super) async fn remove(target: Target) -> Result<Json<Value>, Answer> {
+/// The relay cannot know who relies on a file, and no rule of the room sees this request.
+pub(super) async fn remove(
+    State(relay): State<Arc<Relay>>,
+    target: Target,
+) -> Result<Json<Value>, Answer> {
+    if relay.tokens.is_some() && !target.grant.access.is_judge() {
+        let why = "removing a file requires the role `judge`: remove it on your server";
+        return Err(Answer::error(403, "FORBIDDEN", why));
+    }
     let Target { seen, quota, .. } = target;
     target.call(move |files, key| files.remove(key, seen, quota)).await?;
     Ok(Json(json!({})))

@@ -220,6 +220,12 @@ export class NodeHost {
     return this.#context.channel?.files?.(room)
   }
 
+  /** Whether a room in memory lets this node judge. */
+  async mayJudgeInMemory() {
+    await this.#context.background
+    return this.#context.channel?.mayJudge?.()
+  }
+
   /**
    * Logs the user out of this node only, which stops caching its room.
    * @param {() => Promise<void>} forgetRoom Forgets the room's user before it first waits.

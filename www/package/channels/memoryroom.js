@@ -41,7 +41,7 @@ class Room {
   files = new Map()
   /**
    * Once a guest with the `judge` role has joined, writers no longer judge, as with
-   * `--judges role`.
+   * `--auth-key`.
    */
   #hasJudge = false
   /** @type {NodeJS.Timeout | undefined} */
@@ -191,6 +191,7 @@ export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, cor
       return guest.socket !== undefined
     },
     files: (other) => (other === name ? room : rooms.get(keyOf(other)))?.files,
+    mayJudge: () => room?.mayJudge(guest),
     sealer: () => (room?.mayJudge(guest) ? createSealer(name, getKeys) : undefined),
     connect(_id, receive, changed, channel) {
       group = channel

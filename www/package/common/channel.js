@@ -25,6 +25,7 @@ import { fail } from './errors.js'
  *   something.
  * @property {() => number} [now] The relay's clock.
  * @property {(room: string) => Map<string, any> | undefined} [files] The files of a room in memory.
+ * @property {() => boolean} [mayJudge] In a memory room.
  * @property {() => Sealer | undefined} [sealer] In a memory room, for a node that may judge.
  * @property {boolean} [connected] Whether frames can travel now.
  * @property {string} [reason] Why they cannot.
@@ -166,6 +167,7 @@ export const deferred = (channel) => {
   return {
     now: channel.now,
     files: channel.files,
+    mayJudge: channel.mayJudge,
     sealer: channel.sealer,
     get connected() {
       return isOpen && channel.connected

@@ -1,5 +1,6 @@
 // What a file's bytes are called, and how they reach the app.
 import { sha256 } from '@noble/hashes/sha2.js'
+import { fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
 
 /** @import { FileReference } from '../types/files.js' */
@@ -67,3 +68,6 @@ export const toImageUrl = async (file, blob) => {
   await new Promise((resolve) => (reader.onloadend = resolve))
   return String(reader.result)
 }
+
+export const onlyJudgeRemoves = () =>
+  fail('FORBIDDEN', 'removing a file requires the role `judge`: remove it on your server')

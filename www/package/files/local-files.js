@@ -2,6 +2,7 @@
 // nothing to upload.
 import { fail } from '../common/errors.js'
 import { requestLock } from '../common/web-lock.js'
+import { onlyJudgeRemoves } from './content.js'
 import { browserStore, memoryStore } from './file-stores.js'
 import { createQueue } from './waiting.js'
 
@@ -50,10 +51,18 @@ export const tabFiles = (cluster) =>
 
 const inTurn = createQueue(1)
 
-/** @param {NodeHost} host */
-export const memoryFiles = (host) =>
-  localFiles(
+/** @type {(host: NodeHost) => Backend} */
+export const memoryFiles = (host) => {
+  const files = localFiles(
     String(host.options.channel.room),
     async (id, room) => ({ store: memoryStore(await host.memoryFiles(room)), key: [id] }),
     (_id, task) => inTurn(new AbortController().signal, task),
   )
+  return {
+    ...files,
+    async remove(id) {
+      if (!(await host.mayJudgeInMemory())) throw onlyJudgeRemoves()
+      await files.remove(id)
+    },
+  }
+}

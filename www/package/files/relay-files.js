@@ -5,6 +5,7 @@ import { joined } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { claimsOf } from '../common/login.js'
 import { apiUrl, fetchApi } from '../common/relay-http.js'
+import { onlyJudgeRemoves } from './content.js'
 import { onAbort, orAbort, pause } from './waiting.js'
 
 /** @import { NodeHost } from '../api/host.js' */
@@ -218,6 +219,12 @@ export class RelayFiles {
       this.#token = undefined
       return this.#send(id, call)
     }
+  }
+
+  /** Rejects if the relay would refuse to remove a file. */
+  async checkMayRemove() {
+    const token = this.#host.admission?.token ?? (await this.#currentToken())
+    if (token && claimsOf(token).role !== 'judge') throw onlyJudgeRemoves()
   }
 
   /** @type {(id: string, signal: AbortSignal) => Promise<void>} */

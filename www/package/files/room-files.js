@@ -90,7 +90,9 @@ export const roomFiles = (host, { maxCacheBytes, stopped, onChange }) => {
       confirm: (id, signal) => downloads.confirm(id, signal),
     },
     remove(id) {
-      const local = uploads.cancel(id).then(() => cache.forget(id))
+      // A refused removal must not cancel the upload.
+      const cancelled = relay.checkMayRemove().then(() => uploads.cancel(id))
+      const local = cancelled.then(() => cache.forget(id))
       const done = local.then(() => relay.remove(id, stopped))
       const removal = { local: local.catch(() => {}), done: done.catch(() => {}) }
       removals.set(id, removal)

@@ -73,7 +73,8 @@ export interface Files {
   copy(file: FileReference, options: CopyOptions): Promise<FileReference>
   /**
    * Deletes a file for everybody. Undo and the history cannot bring it back, but the same content
-   * can be added again. In a room, this waits for the connection.
+   * can be added again. In a room, this waits for the connection. With tokens, it rejects with
+   * `FORBIDDEN` unless the role is `judge`.
    */
   remove(file: FileReference): Promise<void>
   /**
