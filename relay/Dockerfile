@@ -18,4 +18,5 @@ COPY --from=build /conflux/LICENSE /conflux/relay/npm/NOTICES.txt /usr/local/sha
 USER 10001
 VOLUME /data
 EXPOSE 8080
+# It starts only with --auth-key or --open.
 ENTRYPOINT ["conflux-relay", "--host", "0.0.0.0", "--data", "/data"]

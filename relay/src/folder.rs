@@ -60,11 +60,6 @@ pub(crate) fn has_logs(folder: &Path) -> Result<bool, String> {
     Ok(exists(FILE)? || exists(OLD_FILE)?)
 }
 
-/// Whether the folder has at least one room.
-pub(crate) fn has_rooms(folder: &Path) -> Result<bool, String> {
-    Ok(has_logs(folder)? && open_logs(folder, SqliteLog::open_shared)?.has_rooms()?)
-}
-
 /// Tests whether the folder could be created and written, without leaving it behind.
 pub(crate) fn check_writable(folder: &Path) -> Result<(), String> {
     let existing = folder.ancestors().find(|it| it.symlink_metadata().is_ok());

@@ -42,7 +42,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::{Context as _, bail};
 use clap::Parser as _;
 use tokio::net::TcpListener;
 use tokio::sync::{Mutex, watch};
@@ -203,7 +203,6 @@ impl Relay {
     fn new(options: Options, stopping: watch::Receiver<bool>) -> anyhow::Result<Arc<Self>> {
         let tokens = Tokens::open(&options)?;
         if tokens.is_none() {
-            ensure!(options.judges == Judges::All, "--judges role needs tokens: pass --auth-key");
             tracing::warn!(
                 "rooms are open: anyone who knows a room's name can join; see --auth-key"
             );
@@ -229,7 +228,7 @@ impl Relay {
         let health = Arc::new(Health::new(metrics.clone(), bus.is_some()));
         let extras = Extras { history: options.retention(), has_files: options.quota().is_some() };
         let logs = Logs::new(storage, extras, id, bus, health);
-        let limits = Limits { on_demand: options.judges == Judges::Role, ..options.limits };
+        let limits = Limits { on_demand: options.judges() == Judges::Role, ..options.limits };
         let registry = Registry::new(logs, limits, metrics.clone(), stopping.clone());
         let changes = Changes::new(registry.clone());
         tokio::spawn(changes.clone().follow());

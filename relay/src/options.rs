@@ -5,7 +5,7 @@ use std::num::NonZeroU32;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use anyhow::{Error, ensure};
+use anyhow::ensure;
 use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use conflux_relay::log::{PostgresLog, Quota, Retention};
@@ -13,7 +13,7 @@ use ipnet::IpNet;
 
 use crate::input::{self, at_least};
 use crate::origin::Allowed;
-use crate::{folder, units};
+use crate::units;
 
 /// The Conflux relay: a WebSocket server for rooms and fixed clusters.
 ///
@@ -30,7 +30,7 @@ pub(crate) struct Options {
     #[command(subcommand)]
     pub(crate) command: Option<Command>,
 
-    /// The address to listen on.
+    /// The address to listen on. Any but a loopback address needs --auth-key or --open.
     #[arg(long, default_value = "127.0.0.1")]
     pub(crate) host: IpAddr,
     /// The port to listen on; 0 picks a free one.
@@ -128,6 +128,10 @@ pub(crate) struct Options {
     /// or `judge`) and `exp`, and may have `name`. `sub` and all others reach the room's methods.
     #[arg(long, help_heading = "Access", value_name = "FILE")]
     pub(crate) auth_key: Vec<PathBuf>,
+    /// Listen beyond this machine without --auth-key. Anyone who can reach the relay can then create
+    /// rooms, and read and change each room whose name they know.
+    #[arg(long, help_heading = "Access", conflicts_with = "auth_key")]
+    open: bool,
     /// Accept only tokens whose claim `aud` is or lists this value. May be repeated.
     #[arg(long, help_heading = "Access", value_name = "AUDIENCE", requires = "auth_key")]
     #[arg(value_parser = NonEmptyStringValueParser::new())]
@@ -140,9 +144,10 @@ pub(crate) struct Options {
     #[arg(long, help_heading = "Access", value_name = "SECONDS", default_value_t = 60)]
     #[arg(value_parser = units::whole_seconds)]
     pub(crate) leeway: u32,
-    /// Which guests may become the judge, which runs a room's methods.
-    #[arg(long, help_heading = "Access", value_enum, ignore_case = true, default_value = "all")]
-    pub(crate) judges: Judges,
+    /// Which guests may become the judge, which runs a room's methods. The default is `role` with
+    /// --auth-key, and `all` without.
+    #[arg(long, help_heading = "Access", value_enum, ignore_case = true)]
+    judges: Option<Judges>,
 
     /// Allow fixed clusters even with --auth-key. Cluster nodes are not authenticated, so anyone
     /// can connect as one.
@@ -198,6 +203,10 @@ pub(crate) struct Options {
 }
 
 impl Options {
+    pub(crate) fn judges(&self) -> Judges {
+        self.judges.unwrap_or(if self.auth_key.is_empty() { Judges::All } else { Judges::Role })
+    }
+
     pub(crate) fn retention(&self) -> Option<Retention> {
         self.history.map(|days| Retention { days, max_bytes: self.max_history })
     }
@@ -219,21 +228,17 @@ impl Options {
     pub(crate) fn checked(mut self) -> anyhow::Result<Self> {
         let is_url = self.data.to_string_lossy().contains("://") && !self.data.exists();
         ensure!(!is_url, "--data takes a folder, not a URL: use --database for PostgreSQL");
-        for address in [&mut self.database, &mut self.bus].into_iter().flatten() {
+        // Docker Compose passes a variable that is not set as an empty one. Without its database or
+        // bus, a relay would keep rooms of its own.
+        let is_blank = input::unwrap(&self.data.to_string_lossy()).is_empty();
+        ensure!(!is_blank, "--data is empty: set it to a folder, or remove it");
+        for (name, address) in [
+            ("CONFLUX_DATABASE (--database)", &mut self.database),
+            ("CONFLUX_BUS (--bus)", &mut self.bus),
+        ] {
+            let Some(address) = address else { continue };
             *address = input::unwrap(address).into();
-        }
-        // Docker Compose passes a variable that is not set as an empty one.
-        if self.database.take_if(|it| it.is_empty()).is_some() && !self.memory {
-            let data = self.data.display();
-            ensure!(
-                folder::has_rooms(&self.data).map_err(Error::msg)?,
-                "CONFLUX_DATABASE (--database) is empty: set it to a PostgreSQL connection string, \
-                 or remove it to start with no rooms in {data}"
-            );
-            tracing::warn!("CONFLUX_DATABASE (--database) is empty: using the rooms in {data}");
-        }
-        if self.bus.take_if(|it| it.is_empty()).is_some() && self.database.is_some() {
-            tracing::warn!("CONFLUX_BUS (--bus) is empty: this relay cannot reach other relays");
+            ensure!(!address.is_empty(), "{name} is empty: set it to an address, or remove it");
         }
         let why = "--memory cannot be used with CONFLUX_DATABASE (--database)";
         ensure!(!self.memory || self.database.is_none(), why);
@@ -241,14 +246,28 @@ impl Options {
         ensure!(self.bus.is_none() || self.database.is_some(), why);
         // Otherwise a healthy connection would time out between two pings.
         self.ping_interval = self.ping_interval.min(self.idle_timeout / 2);
+        if self.command.is_none() && self.auth_key.is_empty() {
+            self.check_without_key()?;
+        }
         Ok(self)
+    }
+
+    fn check_without_key(&self) -> anyhow::Result<()> {
+        ensure!(self.judges() == Judges::All, "--judges role needs tokens: pass --auth-key");
+        ensure!(
+            self.open || self.host.to_canonical().is_loopback(),
+            "--host {} lets other machines connect: pass --auth-key to require tokens, or --open \
+             to let everybody in",
+            self.host
+        );
+        Ok(())
     }
 }
 
 /// Which guests may become the judge, which runs a room's methods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Judges {
-    /// Any guest with write access.
+    /// Any guest with write access, who can then skip the room's rules.
     All,
     /// Only guests whose token has the role `judge`.
     Role,
@@ -348,7 +367,7 @@ pub(crate) enum RoomCommand {
 #[derive(Clone, Copy, Debug, Args)]
 #[command(next_help_heading = "Limits")]
 pub(crate) struct Limits {
-    /// Set by `--judges role`.
+    /// Only the role `judge` may judge.
     #[arg(skip)]
     pub(crate) on_demand: bool,
     /// Set for each room: a service seeds it.
@@ -391,4 +410,29 @@ pub(crate) struct Limits {
     /// from upgrading a production room.
     #[arg(long, value_name = "VERSION")]
     pub(crate) max_version: Option<u32>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn checked(line: &str) -> anyhow::Result<Options> {
+        Options::try_parse_from(["conflux-relay"].into_iter().chain(line.split(' ')))?.checked()
+    }
+
+    #[test]
+    fn listening_beyond_this_machine_needs_a_key_or_a_flag() {
+        for host in ["0.0.0.0", "::", "192.168.1.2", "::ffff:192.168.1.2"] {
+            let why = checked(&format!("--host {host}")).expect_err(host).to_string();
+            assert!(why.contains("--auth-key") && why.contains("--open"), "{why}");
+            // A container's entry point passes `--host` to commands too.
+            for more in ["--open", "--auth-key key", "room list"] {
+                checked(&format!("--host {host} {more}")).expect(more);
+            }
+        }
+        for host in ["127.0.0.1", "127.0.0.2", "::1", "::ffff:127.0.0.1"] {
+            checked(&format!("--host {host}")).expect(host);
+        }
+        checked("--open --auth-key key").expect_err("they contradict each other");
+    }
 }

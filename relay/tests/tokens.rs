@@ -58,6 +58,8 @@ fn file(text: &[u8]) -> (tempfile::TempDir, PathBuf) {
     (folder, path)
 }
 
+const PAGES_JUDGE: &[&str] = &["--judges", "all"];
+
 fn start(key: &[u8], more: &[&str]) -> Relay {
     let (_folder, path) = file(key);
     let args = ["--memory", "--auth-key", path.to_str().expect("text")];
@@ -78,7 +80,7 @@ async fn assert_refused(relay: &Relay, token: &str, code: u16, why: &str) {
 
 #[tokio::test]
 async fn only_good_tokens_open_a_room() {
-    let relay = start(&[SECRET, b"\n"].concat(), &[]);
+    let relay = start(&[SECRET, b"\n"].concat(), PAGES_JUDGE);
     join(&relay, "a", &claims("write")).await;
     let (code, reason) = Guest::connect(&relay, "r", "a").await.closed().await;
     assert!(code == 4401 && reason.contains("`token`"), "{code} {reason}");
@@ -101,7 +103,7 @@ async fn only_good_tokens_open_a_room() {
 
 #[tokio::test]
 async fn a_token_is_good_although_clocks_differ_and_a_name_was_cut_in_the_middle_of_an_emoji() {
-    let relay = start(SECRET, &[]);
+    let relay = start(SECRET, PAGES_JUDGE);
     let mut claims = claims("write");
     claims["nbf"] = json!(after(0.3));
     claims["exp"] = json!(after(-0.3));
@@ -161,7 +163,7 @@ async fn a_page_of_another_origin_learns_why_it_may_not_enter() {
 
 #[tokio::test]
 async fn a_guest_with_the_role_read_gets_everything_and_changes_nothing() {
-    let relay = start(SECRET, &[]);
+    let relay = start(SECRET, PAGES_JUDGE);
     let mut reader = join(&relay, "a", &claims("read")).await;
     let mut writer = join(&relay, "b", &claims("write")).await;
     writer.until(|it| it.judging == it.connection).await;
@@ -182,8 +184,8 @@ async fn a_guest_with_the_role_read_gets_everything_and_changes_nothing() {
 }
 
 #[tokio::test]
-async fn with_judges_by_role_no_other_guest_judges() {
-    let relay = start(SECRET, &["--judges", "role"]);
+async fn by_default_only_the_role_judge_judges() {
+    let relay = start(SECRET, &[]);
     let mut writer = join(&relay, "a", &claims("write")).await;
     let mut judge = join(&relay, "b", &claims("judge")).await;
     judge.until(|it| it.judging == it.connection).await;
@@ -194,7 +196,7 @@ async fn with_judges_by_role_no_other_guest_judges() {
 
 #[tokio::test]
 async fn the_judge_learns_the_name_and_the_other_claims_of_a_guest() {
-    let relay = start(SECRET, &[]);
+    let relay = start(SECRET, PAGES_JUDGE);
     let mut judge = join(&relay, "a", &claims("write")).await;
     judge.until(|it| it.judging == it.connection).await;
     let mut claims = claims("write");
@@ -225,7 +227,7 @@ async fn nodes_of_clusters_have_no_tokens_and_need_an_option() {
 
 #[tokio::test]
 async fn a_judge_whose_token_expires_is_replaced_before_its_socket_closes() {
-    let relay = start(SECRET, &["--leeway", "0"]);
+    let relay = start(SECRET, &["--leeway", "0", "--judges", "all"]);
     let mut short = claims("write");
     short["exp"] = json!(after(5.0));
     let mut judge = join(&relay, "a", &short).await;

@@ -25,7 +25,15 @@ const KEY = 'a key that only this test uses for its tokens'
 const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-key-'))
 await writeFile(path.join(folder, 'key'), KEY)
 const guarded = await startRelay({
-  args: ['--memory', '--allow-origin', site.origin, '--auth-key', path.join(folder, 'key')],
+  args: [
+    '--memory',
+    '--allow-origin',
+    site.origin,
+    '--judges',
+    'all',
+    '--auth-key',
+    path.join(folder, 'key'),
+  ],
 })
 after(() => guarded.stop().then(() => rm(folder, { recursive: true })))
 const channelFor = (room, role) => {

@@ -7,10 +7,24 @@ import { FILES } from '../relay/files.mjs'
 import { eventually, folderWith, relay, secret } from '../relay/support.mjs'
 
 export const startRelay = (t, driver, args = [], options = {}) =>
-  relay(t, ['--auth-key', 'key', '--history', '7', ...FILES, ...driver.relayArgs, ...args], {
-    cwd: folderWith({ key: secret }),
-    ...options,
-  })
+  relay(
+    t,
+    [
+      '--judges',
+      'all',
+      '--auth-key',
+      'key',
+      '--history',
+      '7',
+      ...FILES,
+      ...driver.relayArgs,
+      ...args,
+    ],
+    {
+      cwd: folderWith({ key: secret }),
+      ...options,
+    },
+  )
 
 const isEqual = (a, b) => String(a) === String(b.toSorted())
 

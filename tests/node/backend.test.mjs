@@ -46,7 +46,9 @@ describe('a program without Conflux', () => {
   })
   after(() => rm(folder, { recursive: true }))
   beforeEach(async () => {
-    relay = await startRelay({ args: ['--memory', '--auth-key', path.join(folder, 'key')] })
+    relay = await startRelay({
+      args: ['--memory', '--judges', 'all', '--auth-key', path.join(folder, 'key')],
+    })
     node = join()
     await node.ready
   })

@@ -192,7 +192,7 @@ it('keeps the identity of everything that has not changed', async (t) => {
 })
 
 it('rolls back what `validate` rejects on a trusted judge', async (t) => {
-  const server = await relay(t, ['--memory', '--auth-key', 'key', '--judges', 'role'], {
+  const server = await relay(t, ['--memory', '--auth-key', 'key'], {
     cwd: folderWith({ key: secret }),
   })
   const as = (sub, role) => room(server, 'r', sign(secret, { room: 'r', sub, role }))

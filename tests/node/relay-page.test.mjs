@@ -46,7 +46,7 @@ describe('docs/relay*.md', () => {
   it('names options that the relay has, and all codes with which it closes connections', async () => {
     const helps = await Promise.all([[], ['room', 'export'], ['room', 'import'], ['room', 'delete']].map((command) => run(program, [...command, '--help'])))
     const help = helps.map(({ stdout }) => stdout).join('')
-    const ofOthers = ['bench', 'table', 'no-buffer', 'relay', 'locked', 'path', 'git', 'mode', 'now', 'file', 'tag', 'detach', 'restart', 'publish', 'volume', 'name', 'help']
+    const ofOthers = ['bench', 'table', 'no-buffer', 'relay', 'locked', 'path', 'git', 'mode', 'now', 'file', 'tag', 'detach', 'restart', 'publish', 'volume', 'mount', 'name', 'help']
     for (const [, name] of text.matchAll(/--([a-z][a-z-]+)/g)) {
       if (!ofOthers.includes(name)) assert.ok(help.includes(`--${name} `) || help.includes(`--${name}\n`), name)
     }
@@ -62,9 +62,8 @@ describe('docs/relay*.md', () => {
     assert.equal(name, 'conflux-relay')
     const relay = await startRelay({ args: [...args, '--memory'] })
     assert.equal(await (await fetch(`http://${relay.address}/`)).text(), 'the app')
-    // What arrives through a web server that ends TLS.
     const connect = async (origin) => {
-      const options = { origin, headers: { host: 'example.org' } }
+      const options = { origin }
       const socket = new WebSocket(`ws://${relay.address}/ws?room=board`, options)
       const closed = once(socket, 'close').then(([code]) => code)
       await once(socket, 'open')
@@ -74,7 +73,7 @@ describe('docs/relay*.md', () => {
       socket.terminate()
       return answer
     }
-    assert.equal(await connect('https://example.org'), 'in')
+    assert.equal(await connect('http://localhost:5173'), 'in')
     assert.equal(await connect('https://example.com'), 4403)
     await relay.stop()
   })
@@ -129,13 +128,10 @@ describe('docs/relay*.md', () => {
     const [, installed] = /(\S+\.service) /.exec(block('systemd'))
     const unit = (await readFile(installed, 'utf8')).replace('/usr/local/bin/conflux-relay', program)
     const file = path.join(folder, 'conflux-relay.service')
-    // The second one has the lines for tokens, as the comments say.
-    const withKey = unit.replace('#LoadCredential', 'LoadCredential').replace(/^ExecStart=.*/m, '$& --auth-key %d/key')
-    for (const text of [unit, withKey]) {
-      await writeFile(file, text)
-      const { stderr } = await run('systemd-analyze', ['verify', file])
-      assert.equal(stderr, '')
-    }
+    assert.match(unit, /^ExecStart=.* --auth-key %d\/key .*\n.*\nLoadCredential=key:/m)
+    await writeFile(file, unit)
+    const { stderr } = await run('systemd-analyze', ['verify', file])
+    assert.equal(stderr, '')
   })
 
   it('builds the container from files in which Cargo finds all members of the workspace', { skip: !existsSync('.git') && 'needs a git clone' }, async () => {
@@ -157,8 +153,10 @@ describe('docs/relay*.md', () => {
     const image = await readFile('relay/Dockerfile', 'utf8')
     const [name, ...entry] = JSON.parse(/^ENTRYPOINT (.*)/m.exec(image)[1])
     assert.equal(name, 'conflux-relay')
+    const key = path.join(folder, 'container.key')
+    await writeFile(key, 'k'.repeat(32))
     const [, more] = /\n {2}conflux-relay (.*)/.exec(block('Docker'))
-    const args = [...entry, ...more.split(' ')].map((arg) => ({ '0.0.0.0': '127.0.0.1', '/data': path.join(folder, 'data') })[arg] ?? arg)
+    const args = [...entry, ...more.split(' ')].map((arg) => ({ '0.0.0.0': '127.0.0.1', '/data': path.join(folder, 'data'), '/relay.key': key })[arg] ?? arg)
     const relay = await startRelay({ args })
     await relay.stop()
   })

@@ -204,7 +204,7 @@ describe('a room that asks for tokens', () => {
   before(async () => {
     folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-key-'))
     await writeFile(path.join(folder, 'key'), secret)
-    relay = await startRelay({ args: ['--memory', '--auth-key', path.join(folder, 'key')] })
+    relay = await startRelay({ args: ['--memory', '--judges', 'all', '--auth-key', path.join(folder, 'key')] })
   })
   after(async () => {
     await relay.stop()

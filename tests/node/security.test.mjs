@@ -18,14 +18,14 @@ describe('docs/security.md is right that', () => {
     await writeFile(path.join(folder, 'key'), key)
   })
   after(() => rm(folder, { recursive: true }))
-  const start = (...args) => startRelay({ args: ['--auth-key', path.join(folder, 'key'), ...args] })
+  const start = (...args) => startRelay({ args: ['--judges', 'all', '--auth-key', path.join(folder, 'key'), ...args] })
   const join = (relay, claims, methods = honest) => {
     const token = sign(key, { room: 'r', ...claims })
     const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, room: 'r', token, WebSocket }
     return conflux({ channel, methods, reduce })
   }
 
-  it('without --judges role, a guest with the role write can judge, and then its own methods count', async () => {
+  it('with --judges all, a guest with the role write can judge, and then its own methods count', async () => {
     const relay = await start('--memory')
     const eve = join(relay, { sub: 'eve', role: 'write' }, { add: (text) => text })
     await eve.ready

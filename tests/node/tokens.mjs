@@ -25,7 +25,7 @@ export const relayWithTokens = async (...args) => {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-key-'))
   await writeFile(path.join(folder, 'key'), key)
   const relay = await startRelay({
-    args: ['--memory', '--auth-key', path.join(folder, 'key'), '--judges', 'role', ...args],
+    args: ['--memory', '--auth-key', path.join(folder, 'key'), ...args],
   })
   after(async () => {
     await relay.stop()

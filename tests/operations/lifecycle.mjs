@@ -92,7 +92,7 @@ const setUp = async () => {
   writeFileSync(path.join(cwd, 'relay.key'), secret)
   await deployment.start({
     ...options,
-    flags: ['--auth-key', path.join(cwd, 'relay.key'), '--judges', 'role'],
+    flags: ['--auth-key', path.join(cwd, 'relay.key')],
   })
   postgres = deployment.postgres ?? (await startPostgres())
   database = new pg.Pool({ connectionString: postgres.url })

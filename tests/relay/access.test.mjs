@@ -65,7 +65,7 @@ const TABLE = {
   'GET /api/rooms/{room}/files/{id}':
     '401  401   401    401    403   403    200  200   200    200  200   200    404',
   'DELETE /api/rooms/{room}/files/{id}':
-    '401  401   401    401    403   403    403  200   200    403  200   200    404',
+    '401  401   401    401    403   403    403  403   200    403  403   200    404',
   'POST /api/rooms/{room}/perform':
     '401  401   401    401    403   403    403  200   200    403  200   200    200',
   'DELETE /api/rooms/{room}':
@@ -84,9 +84,12 @@ const TABLE = {
     '403  403   403    403    403   403    403  403   403    403  403   403    open',
 }
 
+/** A token for the test's own requests, which the open relay would refuse. */
+const tokenFor = (server, claims) => (server.hasKey ? token(claims) : undefined)
+
 /** Whether a unique action is in the room's log. */
 const isCommitted = async (server, id) =>
-  (await call(server, 'GET /api/rooms/{room}', { token: token() })).body.actions.some(
+  (await call(server, 'GET /api/rooms/{room}', { token: tokenFor(server) })).body.actions.some(
     ({ action }) => action === id,
   )
 
@@ -104,7 +107,7 @@ const SOCKETS = {
    * reconnect.
    */
   async 'token renewal'(t, server, credential) {
-    const socket = await enter(t, server, token({ sub: 'previous' }))
+    const socket = await enter(t, server, tokenFor(server, { sub: 'previous' }))
     socket.send({ token: credential ?? '' })
     return { open: 'no', 1001: 'yes' }[await socket.probe()]
   },
@@ -117,15 +120,19 @@ const SOCKETS = {
 /** Returns the status, and checks that the request has had an effect only if it was allowed. */
 const request = async (route, server, credential) => {
   const id = randomUUID()
-  const victim = token({ sub: id })
+  const victim = tokenFor(server, { sub: id })
   const isRevoked = async () =>
     (await call(server, 'GET /api/rooms/{room}', { token: victim })).status === 401
   const isDeleted = async () =>
-    (await call(server, 'GET /api/rooms/{room}', { token: token(), room: `doc-x${id}` })).status ===
-    410
+    (await call(server, 'GET /api/rooms/{room}', { token: tokenFor(server), room: `doc-x${id}` }))
+      .status === 410
   const file = { id: idOf(id), body: Buffer.from(id) }
   const onFile = (method, body) =>
-    call(server, `${method} /api/rooms/{room}/files/{id}`, { token: token(), id: file.id, body })
+    call(server, `${method} /api/rooms/{room}/files/{id}`, {
+      token: tokenFor(server),
+      id: file.id,
+      body,
+    })
   if (/^(GET|DELETE) .*files/.test(route)) await onFile('PUT', file.body)
   const fileHas = (status) => async () => (await onFile('GET')).status === status
   const { hasEffect, ...input } =

@@ -79,7 +79,9 @@ it('limits a request by --max-message alone', async (t) => {
 })
 
 const withTokens = (t, ...args) =>
-  relay(t, ['--memory', '--auth-key', 'key', ...args], { cwd: folderWith({ key: secret }) })
+  relay(t, ['--memory', '--judges', 'all', '--auth-key', 'key', ...args], {
+    cwd: folderWith({ key: secret }),
+  })
 const token = (claims) => sign(secret, { room: 'r', sub: 'backend', role: 'write', ...claims })
 
 it('reads the scheme in any case, and names it in a 401', async (t) => {

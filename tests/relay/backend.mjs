@@ -43,11 +43,11 @@ export const judgeToken = (claims) =>
   sign({ sub: 'server', role: 'judge', roomPrefix: '', ...claims })
 
 export const secured = (t, args = [], options = {}) =>
-  relay(t, ['--auth-key', keyFile, '--judges', 'role', ...args], options)
+  relay(t, ['--auth-key', keyFile, ...args], options)
 
 /** Judges a room until the test ends. */
 export const judge = async (t, server, room) => {
-  const node = join(t, server, { room, token: judgeToken({ room }) })
+  const node = join(t, server, { room, token: server.hasKey ? judgeToken({ room }) : undefined })
   // A read of an empty room can resolve before the relay has stored who its judge is.
   await until([node], () => node.status().leaderId)
   await node.read()

@@ -61,7 +61,8 @@ export const deploy = async (t, relay, build, options) => {
 /** `events` has the code of each error, and each version of `outdated`. */
 export const openPage = (t, relay, build, { room = 'doc-1', role = 'write', ...options } = {}) => {
   const [sockets, events] = [processSockets(), []]
-  const channel = { room, token: sign({ room, role, history: true }), WebSocket: sockets.Socket }
+  const token = relay.hasKey ? sign({ room, role, history: true }) : undefined
+  const channel = { room, token, WebSocket: sockets.Socket }
   const node = join(t, relay, channel, { ...appOf(build), ...options })
   node.on('error', ({ code }) => events.push(code))
   node.on('outdated', (version) => events.push(version))

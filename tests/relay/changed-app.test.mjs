@@ -18,7 +18,8 @@ import { eventually, folderWith, relay } from './support.mjs'
 const { openHistory } = await entry('history.js')
 const { shared } = await entry('zustand.js')
 
-const api = (server, route, more) => call(server, route, { token: judgeToken(), ...more })
+const api = (server, route, more) =>
+  call(server, route, { token: server.hasKey && judgeToken(), ...more })
 const stored = async (server, room) =>
   (await api(server, 'GET /api/rooms/{room}', { room, query: { latest: true, save: false } })).body
 const atRest = (server) => eventually(async () => (await stored(server)).actions.length === 0)

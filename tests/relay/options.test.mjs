@@ -72,18 +72,6 @@ it('pings before a short --idle-timeout is over', async (t) => {
   )
 })
 
-it('does not start with no rooms because CONFLUX_DATABASE is empty', async (t) => {
-  const options = { cwd: folderWith(), env: { CONFLUX_DATABASE: '', CONFLUX_BUS: '' } }
-  await assert.rejects(relay(t, [], options), /CONFLUX_DATABASE \(--database\) is empty/)
-  await relay(t, ['--memory'], options)
-  const local = await relay(t, [], { ...options, env: { CONFLUX_BUS: '' } })
-  await local.request('/api/rooms/r')
-  await assert.rejects(relay(t, [], options), /is empty: set it/, 'a database without rooms')
-  await visit(t, local, [1])
-  await local.stop()
-  assert.deepEqual(await visit(t, await relay(t, [], options)), [1])
-})
-
 it('reads times in milliseconds as milliseconds', async (t) => {
   const server = await relay(t, ['--memory', '--auth-key', 'key'], {
     cwd: folderWith({ key: secret }),

@@ -56,7 +56,7 @@ export const rawToken = (key, header, more) => {
 /** Starts a relay with one `--auth-key` for each of these files. */
 export const relayWithKeys = async (t, files, args = [], options = {}) => {
   const keys = Object.keys(files).flatMap((name) => ['--auth-key', name])
-  const server = await relay(t, ['--memory', ...keys, ...args], {
+  const server = await relay(t, ['--memory', '--judges', 'all', ...keys, ...args], {
     cwd: folderWith(files),
     ...options,
   })

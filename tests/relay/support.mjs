@@ -18,6 +18,8 @@ export const secret = '8f2c41d7a9e05b36c1f4d8720ab95e63f07c2d4198be6a53d0c7f1e28
 
 const scratch = mkdtempSync(path.join(os.tmpdir(), 'conflux-relay-'))
 process.on('exit', () => rmSync(scratch, { recursive: true, force: true, maxRetries: 5 }))
+// A server without `data` must not write to the home folder.
+process.env.XDG_STATE_HOME = path.join(scratch, 'state')
 
 /** Creates a folder with these files. */
 export const folderWith = (files = {}) => {
@@ -98,6 +100,7 @@ export const relay = async (
   })
   return Object.assign(self, {
     cwd,
+    hasKey: args.includes('--auth-key'),
     address,
     port: Number(address.split(':')[1]),
     url: `ws://${address}/ws`,

@@ -79,7 +79,16 @@ const runCase = async (name, steps) => {
   const [profile, other] = [await newProfile(), await newProfile()]
   const run = async (context, step) => steps[step] && (await runStep(context, name, step)).close()
   const startRelay = async () => {
-    const flags = ['--data', data, '--auth-key', join(work, 'key'), '--files', '1MB']
+    const flags = [
+      '--data',
+      data,
+      '--judges',
+      'all',
+      '--auth-key',
+      join(work, 'key'),
+      '--files',
+      '1MB',
+    ]
     if (steps.online) running = await relay(program, 24110, ...flags)
   }
   if (make) {

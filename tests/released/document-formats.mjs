@@ -38,6 +38,8 @@ const running = await relay(
   24110,
   '--data',
   data,
+  '--judges',
+  'all',
   '--auth-key',
   join(work, 'key'),
   '--history',

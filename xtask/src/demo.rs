@@ -113,6 +113,7 @@ impl Running<'_> {
 
     fn relay(&self) -> Command {
         let mut relay = command(relay(), ["--host", &self.host.to_string()]);
+        relay.args(self.options.lan.then_some("--open"));
         relay.args(["--port", &self.options.port.to_string(), "--static-dir"]).arg(&self.site);
         relay
             .args(["--history", "30", "--files", "1000000000", "--data"])

@@ -12,6 +12,9 @@ use crate::tokens::{Access, Scope};
 /// With this close code, clients ask `channel.token` for another token.
 const REVOKED: CloseReason =
     CloseReason::Unauthorized("the token was revoked: get one with a later `iat`");
+const UNCHECKED: CloseReason = CloseReason::Unauthorized(
+    "this relay cannot check tokens: start it with --auth-key, or send no token",
+);
 
 /// What a client may do, and in which rooms, until its token is revoked.
 #[derive(Clone)]
@@ -37,6 +40,8 @@ pub(crate) async fn authorize(
             relay.revocations.load().await.map_err(CloseReason::Stopped)?;
             verified
         }
+        // Its sender expects the token's limits to hold.
+        (None, _) if token.is_some_and(|it| !it.is_empty()) => return Err(UNCHECKED),
         (None, Some(room @ Scope::Room(_))) => (room.clone(), Access::open()),
         (None, _) => {
             let why = "this requires tokens: start the relay with --auth-key";

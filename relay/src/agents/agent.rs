@@ -36,8 +36,8 @@ const GRACE: Duration = Duration::from_secs(5);
 const MAX_QUEUE: usize = 64 << 20;
 /// The first and the longest pause between two attempts to connect, or to store something.
 const PAUSES: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(2));
-const NO_JUDGE: &str = "no client in the room can run its methods: open a page of the application, \
-                        or start a process with its code";
+const NO_JUDGE: &str = "no client in the room can run its methods: run `serveRooms` for this room, or \
+                        open a page of the application. With tokens, pages need --judges all";
 
 /// Each agent's inbox, by the room and by the name and the claims of its user.
 type Inboxes = Mutex<HashMap<[String; 3], mpsc::UnboundedSender<(Call, Caller)>>>;

@@ -18,7 +18,8 @@ use crate::random;
 /// The default and the longest timeout, in ms.
 const TIMEOUTS: (u64, u64) = (10_000, 60_000);
 const NO_JUDGE: &str = "no judge has sent the room's state in time: run `serveRooms` for this room, \
-                        or open a page of the application. If your server is running, see its log";
+                        or open a page of the application. With tokens, pages need --judges all. \
+                        If your server is running, see its log";
 
 #[derive(Deserialize)]
 pub(super) struct Parameters {

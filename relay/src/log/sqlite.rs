@@ -84,15 +84,6 @@ impl SqliteLog {
         open().map_err(|problem: Problem| problem.to_string())
     }
 
-    /// Whether there is at least one room.
-    ///
-    /// # Errors
-    /// When the file cannot be read.
-    pub fn has_rooms(&self) -> Result<bool, String> {
-        let names = self.0.read(|sql| tables::names(sql));
-        names.map(|names| !names.is_empty()).map_err(|problem| problem.to_string())
-    }
-
     /// Copies all rooms into a new file, while others go on.
     ///
     /// # Errors

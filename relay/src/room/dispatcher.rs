@@ -20,6 +20,9 @@ use crate::tokens::Scope;
 const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(8));
 /// Another relay's services are forgotten when it has not listed them for this long.
 const OFFER_LIFE: Duration = Duration::from_secs(4);
+/// A room's guests are told this often that no service covers it. A service that only reconnects is
+/// back sooner.
+const TELL_EVERY: Duration = Duration::from_secs(5);
 
 /// How to reach a service.
 enum Route {
@@ -33,6 +36,8 @@ struct Pending {
     since: Instant,
     next: Instant,
     attempts: u32,
+    /// When to tell its guests, if no service covers it by then.
+    tell_at: Instant,
 }
 
 /// The services at all relays, and this relay's rooms that wait for one of them.
@@ -59,7 +64,8 @@ impl Dispatcher {
             return;
         };
         let now = Instant::now();
-        let mut pending = Pending { demand, since: now, next: now, attempts: 0 };
+        let mut pending =
+            Pending { demand, since: now, next: now, attempts: 0, tell_at: now + TELL_EVERY };
         self.announce(room, &mut pending);
         self.rooms.insert(room.clone(), pending);
     }
@@ -104,6 +110,19 @@ impl Dispatcher {
         let is_old =
             |it: &Route| matches!(it, Route::Relay { until, .. } if *until < Instant::now());
         self.update(|services| services.retain(|(_, route)| !is_old(route)));
+    }
+
+    /// The rooms whose guests should now be told that no service covers them.
+    pub(crate) fn take_unserved(&mut self) -> Vec<Arc<str>> {
+        let (now, mut unserved) = (Instant::now(), Vec::new());
+        for (room, pending) in self.rooms.iter_mut().filter(|(_, it)| it.tell_at <= now) {
+            pending.tell_at = now + TELL_EVERY;
+            let is_covered = self.services.iter().any(|(offer, _)| offer.rooms.covers(room));
+            if matches!(pending.demand, Demand::Judge { .. }) && !is_covered {
+                unserved.push(room.clone());
+            }
+        }
+        unserved
     }
 
     pub(crate) fn is_seeded(&self, room: &str) -> bool {

@@ -89,8 +89,8 @@ fn same_state_until(log: &dyn Log, room: &str, at: Position) -> Result<u64, Erro
     Ok(same.last().map_or(at.index, |stored| stored.end.index))
 }
 
-/// Tells the guests of a room, at all relays, why its service cannot open it.
+/// Tells the guests of a room, at all relays, why it has no judge.
 pub(super) fn tell_guests(registry: &Arc<Registry>, room: &str, code: String, message: String) {
-    // The service repeats it.
+    // The caller repeats it.
     drop(Link::broadcast(registry, room, Note::NoJudge { code, message }));
 }

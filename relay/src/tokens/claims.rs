@@ -128,7 +128,7 @@ impl Tokens {
             keyring: Keyring::open(&options.auth_key)?,
             audiences: options.auth_audience.clone(),
             issuers: options.auth_issuer.clone(),
-            judges: options.judges,
+            judges: options.judges(),
             leeway: Duration::from_secs(options.leeway.into()),
         }))
     }

@@ -127,8 +127,9 @@ export class Visit {
         reject(fail('OUTDATED', `the room has app version ${version}: update this service`)),
       )
       node.on('error', (error) => {
-        // Another service has failed, and tells the guests.
-        if (node.status().phase === 'member' && error.message.startsWith(NO_JUDGE)) return
+        // Another service or the relay tells the guests why they wait.
+        const isForGuests = error.code === 'NO_JUDGE' || error.message.startsWith(NO_JUDGE)
+        if (node.status().phase === 'member' && isForGuests) return
         if (error.code === 'DIVERGED' && isReplaying) {
           // Otherwise the node gets the judge's state, or becomes the judge and emits `REPLAYED`.
           if (!mayRecover()) taint(fail('DIVERGED', MISMATCH))
