@@ -7,7 +7,7 @@ import path from 'node:path'
 import { after, it } from 'node:test'
 import { buildSync } from 'esbuild'
 import express from 'express'
-import { freePort, packageDir } from '../node/support.mjs'
+import { freePort, packageDir, useNodeEnv } from '../node/support.mjs'
 import { appServer, block, project, siteOf } from '../relay/app-server.mjs'
 import { load, recipeFiles } from '../relay/document-recipes.mjs'
 import { eventually, relay, start } from '../relay/support.mjs'
@@ -95,7 +95,7 @@ it('the chat of docs/effects.md streams, stops, gives up, and survives a killed 
       import { generate } from './model.js'
       import { authorize } from './permissions.js'
       const onOpen = ({ document }) => { ${await block('effects', 'generate(')} }
-      const server = await createServer({ shared: board, authorize, onOpen })
+      const server = await createServer({ shared: board, authorize, onOpen, data: 'conflux-data' })
       server.attach(express().use(express.static('dist')).listen(${port}, '127.0.0.1', () => console.log('ready')))`,
     'page.jsx': reactPage(`import { useShared } from 'conflux-wasm/react'
       import { board } from './chat.js'
@@ -189,6 +189,7 @@ it('the gallery of docs/files.md shows a pasted image and its upload, and drops 
 })
 
 it('the component of docs/private-values.md shows each user their own vote', async (t) => {
+  useNodeEnv(t, 'development')
   const cwd = buildProject({
     ...(await recipeFiles('private-values', ['poker', 'poker-server'])),
     'MyVote.tsx': await block('private-values', '// MyVote.tsx', 'tsx'),

@@ -54,7 +54,7 @@ describe('createServer', { timeout: 180_000 }, () => {
   })
 
   it('replaces the empty keys that an earlier release has left', async (t) => {
-    t.mock.method(console, 'warn', () => {})
+    useNodeEnv(t, 'development')
     const data = folderWith({ 'relay.key': '', 'seal.key': '' })
     const hide = function (value) {
       return this.unseal(this.seal(value, 'place'), 'place')

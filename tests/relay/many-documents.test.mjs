@@ -96,7 +96,8 @@ const startApp = async (t, cwd = project(FILES), more = {}) => {
   const { options, routes, rules } = await import(pathToFileURL(build(cwd, 'index.ts')))
   const view = ({ ballots }, { sub }, { unseal }) => (ballots[sub] ? unseal(ballots[sub], sub) : [])
   const rooms = { ...options.rooms, 'retro-*': { ...options.rooms['retro-*'], view } }
-  const server = await createServer({ ...options, ...more, rooms, data: path.join(cwd, 'data') })
+  const own = { rooms, sealKeys: [secret], data: path.join(cwd, 'data') }
+  const server = await createServer({ ...options, ...more, ...own })
   const listener = routes(server).set('env', 'test').listen(0, '127.0.0.1')
   server.attach(listener)
   await once(listener, 'listening')

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { describe, it } from 'node:test'
 import WebSocket from 'ws'
 import { readFlow } from '../browser/wiretap.mjs'
-import { freePort, imported as conflux } from '../node/support.mjs'
+import { freePort, imported as conflux, useNodeEnv } from '../node/support.mjs'
 import { methods, recordView, reduce, view } from '../private-app.mjs'
 import { appServer, entry, listening, visitor } from './app-server.mjs'
 import { importRecipe, openRecipe, recipeFiles, serveDocument } from './document-recipes.mjs'
@@ -108,7 +108,7 @@ describe('a server', () => {
 
   it('of `serveRooms` seals, while pages that judge get a clear error', async (t) => {
     const cwd = folderWith({ key })
-    const { url } = await relay(t, ['--auth-key', 'key', '--judges', 'role'], { cwd })
+    const { url } = await relay(t, ['--auth-key', 'key'], { cwd })
     const options = { url, key, rooms: '*', WebSocket, methods, reduce, sealKeys: [OLD] }
     assert.throws(() => serveRooms({ ...options, view }), /no option `view`/)
     const service = serveRooms(options)
@@ -165,14 +165,13 @@ describe('keys', () => {
   })
 
   it('need no set-up in development, and are never made up elsewhere', async (t) => {
-    const warn = t.mock.method(console, 'warn', () => {})
+    useNodeEnv(t, 'development')
     const { data, restart } = await restartable(t)
     const file = path.join(data, 'seal.key')
     const seal = (server) => server.perform('r', 'seal', [1, 'a'])
     let server = await restart({ sealKeys: undefined })
     assert.ok(!existsSync(file))
     const { shown } = await seal(server)
-    assert.match(warn.mock.calls[0].arguments[0], /set `sealKeys` before you deploy/)
     if (process.platform !== 'win32') assert.equal(statSync(file).mode & 0o777, 0o600)
     const backup = path.join(folderWith(), 'backup')
     await run(program, ['backup', backup, '--data', data])
@@ -186,14 +185,15 @@ describe('keys', () => {
     }
 
     const cwd = folderWith({ key })
-    const { url } = await relay(t, ['--auth-key', 'key', '--judges', 'role'], { cwd })
+    const { url } = await relay(t, ['--auth-key', 'key'], { cwd })
     const remote = await appServer(t, { methods, reduce, url, key })
     await assert.rejects(seal(remote), { code: 'MISSING_KEY' })
     await remote.close()
-    process.env.NODE_ENV = 'production'
-    t.after(() => delete process.env.NODE_ENV)
-    await assert.rejects(restart({ sealKeys: undefined }), /`sealKeys` is undefined/)
-    await assert.rejects(seal(await appServer(t, { methods, reduce })), { code: 'MISSING_KEY' })
+    for (const mode of ['production', 'staging', undefined]) {
+      process.env.NODE_ENV = mode
+      await assert.rejects(restart({ sealKeys: undefined }), /`sealKeys` is undefined/)
+      await assert.rejects(seal(await appServer(t, { methods, reduce })), { code: 'MISSING_KEY' })
+    }
   })
 })
 
@@ -334,7 +334,7 @@ describe('a view', () => {
   })
 
   it('is read by a backend, also in a new room, and by a server that is not the judge', async (t) => {
-    const { url } = await relay(t, ['--auth-key', 'key', '--judges', 'role'], {
+    const { url } = await relay(t, ['--auth-key', 'key'], {
       cwd: folderWith({ key }),
     })
     const seed = ({ seal }) => ({ notes: { ann: seal('seeded', 'note/ann') }, shown: null })

@@ -16,7 +16,7 @@ const get = async (server, route, room, query) => {
   const { status, code, body } = await call(server, `GET /api/rooms/{room}/${route}`, {
     room,
     query,
-    token: sign({ roomPrefix: '', role: 'read' }),
+    token: server.hasKey && sign({ roomPrefix: '', role: 'read' }),
   })
   return { status, code, ...body }
 }
@@ -50,10 +50,10 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
   it('refuses a relay on which users can judge, a wrong key and bad options', async (t) => {
     const server = await secured(t)
     const keyFile = server.child.spawnargs[server.child.spawnargs.indexOf('--auth-key') + 1]
-    for (const args of [[], ['--auth-key', keyFile]])
+    for (const args of [[], ['--auth-key', keyFile, '--judges', 'all']])
       await assert.rejects(serve(t, await relay(t, args)), {
         code: 'FORBIDDEN',
-        message: /--judges role/,
+        message: /--auth-key, and without --judges all/,
       })
     await assert.rejects(serve(t, server, { key: 'x'.repeat(40) }), { code: 'UNAUTHORIZED' })
     for (const bad of [
@@ -223,7 +223,7 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
     const [healthy, failing] = ['doc-1', 'doc-mirror', ...Object.keys(seeds)].map((room) =>
       user(t, server, room),
     )
-    await assert.rejects(failing.perform('recurse'), { message: /call stack/ })
+    await assert.rejects(failing.perform('recurse'), { code: 'METHOD_FAILED' })
     await eventually(
       () => new Set(service.errors.map(String)).size === 5,
       () => service.errors,

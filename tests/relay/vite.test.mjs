@@ -13,7 +13,7 @@ import { eventually, start } from './support.mjs'
 
 const SERVER = `import { deleteRoom } from 'conflux-wasm/server'
   import { methods, reduce } from './app.js'
-  const authorize = ({ headers }, room, devUser) => ({ sub: devUser ?? headers.cookie, role: 'write' })
+  const authorize = ({ headers }, room, devUser) => ({ sub: headers.cookie ?? devUser, role: 'write' })
   export default { methods, reduce, authorize, data: 'stored' }
   export const routes = (server) => async ({ url }, response, next) =>
     url === '/ready' ? response.end(await (await server.fetch('/readyz')).text())
@@ -123,6 +123,7 @@ describe('the Vite plugin', { skip: needsUnix, timeout: 180_000 }, () => {
     const vite = await startVite(t, 'dev')
     await vite.logged(/Users: .*\?conflux-user=ann .*\?conflux-user=bob/)
     assert.equal(subjectOf(await requestToken(vite.site, {}, 'room=r&user=bob')), 'bob')
+    assert.equal(subjectOf(await requestToken(vite.site)), 'guest')
     assert.equal(await (await fetch(`${vite.site}/ready`)).text(), 'ok\n')
     await fetch(`${vite.site}/delete`)
     await assert.rejects(visitor(t, vite.site, 'ann', { room: 'gone' }).ready, {
@@ -156,6 +157,39 @@ describe('the Vite plugin', { skip: needsUnix, timeout: 180_000 }, () => {
     assert.equal((await once(request.end(), 'response'))[0].statusCode, 403)
   })
 
+  it('starts over only for a user whom `authorize` lets write, after the login', async (t) => {
+    const code = `import express from 'express'
+      import { methods, reduce } from './app.js'
+      const roles = { ann: 'write', bob: 'read' }
+      const authorize = ({ user }) => ({ sub: user, role: roles[user] })
+      export default { methods, reduce, authorize }
+      const login = (request, response, next) => next(void (request.user = request.headers.cookie))
+      export const routes = (server) => express().use(login, server.express())`
+    const { site } = await startVite(t, 'dev', { 'server.js': code })
+    const startOver = async (headers) =>
+      (await fetch(`${site}/conflux/start-over?name=r`, { method: 'POST', headers })).status
+    const read = async () => {
+      const node = visitor(t, site, 'bob')
+      await node.ready
+      return node.getState()
+    }
+    await visitor(t, site, 'ann').perform('add', ['a'])
+    assert.equal(await startOver({}), 401)
+    assert.equal(await startOver({ cookie: 'eve' }), 403)
+    assert.equal(await startOver({ cookie: 'bob' }), 403)
+    assert.equal(await startOver({ cookie: 'ann', origin: 'https://other.example' }), 403)
+    assert.deepEqual(await read(), ['a'])
+    assert.equal(await startOver({ cookie: 'ann' }), 204)
+    assert.deepEqual(await read(), [])
+  })
+
+  it('refuses a `data` that is present but empty', async (t) => {
+    for (const empty of ['undefined', "''"]) {
+      const vite = await startVite(t, 'dev', { 'server.js': SERVER.replace("'stored'", empty) })
+      await vite.logged(/Invalid options: `data`/)
+    }
+  })
+
   it('reports bad options, and starts once they are fixed', async (t) => {
     const vite = await startVite(t, 'dev', { 'server.js': SERVER.replace('stored', 'public/data') })
     await vite.logged(/`data` must not be in .*public/)
@@ -169,6 +203,8 @@ describe('the Vite plugin', { skip: needsUnix, timeout: 180_000 }, () => {
     const vite = await startVite(t, 'preview')
     assert.equal(await visitor(t, vite.site, 'ann').perform('add', ['a']), 'a')
     assert.equal((await requestToken(vite.site, {}, 'room=r&user=bob')).status, 403)
+    const asAnn = { method: 'POST', headers: { cookie: 'ann' } }
+    assert.equal((await fetch(`${vite.site}/conflux/start-over?name=r`, asAnn)).status, 404)
     assert.equal(await (await fetch(vite.site)).text(), 'the built page')
     await vite.stop('SIGTERM')
     await eventually(() => relaysOf(vite.data).length === 0)

@@ -44,7 +44,8 @@ const [fired, errors, nodes] = [[], [], []]
 const start = async () => {
   const server = await createServer({
     ...app,
-    ...(database ? { database } : { data }),
+    data,
+    ...(database && { database }),
     key,
     files: '1MB',
     idleTimeout: 0,

@@ -83,7 +83,7 @@ const options = {
   methods,
   reduce,
   authorize: (request, room, devUser) => ({
-    sub: devUser ?? request.headers.cookie,
+    sub: request.headers.cookie ?? devUser,
     role: room ? 'read' : null,
   }),
   onOpen: ({ node }) => node.perform('sent', ['id']),

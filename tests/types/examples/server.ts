@@ -1,4 +1,7 @@
 // The server's options, as in docs/shared-state.md.
+import type { Authorize } from 'conflux-wasm/server'
 import { board } from './board.js'
 
-export default { shared: board, authorize: () => ({ sub: 'guest', role: 'write' as const }) }
+const authorize: Authorize = (_request, _room, devUser) => ({ sub: devUser, role: 'write' })
+
+export default { shared: board, authorize }

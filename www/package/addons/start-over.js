@@ -1,4 +1,5 @@
 // Deletes a cluster of tabs or a room during development, and reloads the pages that show it.
+import { requestToken } from '../common/address.js'
 import { contextOf } from '../common/host-of.js'
 import { httpUrl } from '../common/relay-http.js'
 
@@ -22,15 +23,18 @@ export const followStartOver = (node) => {
 }
 
 /**
- * Calls the route in server/dev-server.js.
+ * Calls the route in server/start-over-route.js, as the user who would ask for a token.
  * @param {Context} context
  */
-const resetRoom = async ({ options: { channel } }) => {
-  const url = new URL('start-over', httpUrl(channel.url))
-  url.searchParams.set('name', String(channel.room))
-  const response = await fetch(url, { method: 'POST' }).catch(() => undefined)
-  if (response?.status !== 204)
-    throw new Error('This needs the Vite plugin. Without it, run: conflux-relay room delete NAME')
+const resetRoom = async ({ channelOptions }) => {
+  const { url, room = '', headers } = /** @type {any} */ (channelOptions)
+  const route = new URL(`start-over?${new URLSearchParams({ name: room })}`, httpUrl(url))
+  const answer = await requestToken(route.href, { room, headers }).catch(() => undefined)
+  if (answer?.response.status === 204) return
+  const why = /^conflux: (.*)/.exec(answer?.text ?? '')?.[1]
+  if (why) throw new Error(`The server refused: ${why}`)
+  if ([401, 403].includes(Number(answer?.response.status))) throw new Error('Log in first')
+  throw new Error('This needs the Vite plugin. Without it, run: conflux-relay room delete NAME')
 }
 
 /** @param {AnyNode} node */

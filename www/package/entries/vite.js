@@ -6,6 +6,7 @@ import { fail } from '../common/errors.js'
 import { describe, invalid } from '../common/options.js'
 import { attach } from '../server/attach.js'
 import { KEY_FILE } from '../server/child-relay.js'
+import { DATA_FOLDER, defaultDataFolder } from '../server/data-folder.js'
 import { DevServer } from '../server/dev-server.js'
 import { SEAL_KEY_FILE } from '../server/seal-keys.js'
 import createNode from './node.cjs'
@@ -15,9 +16,9 @@ import createNode from './node.cjs'
 
 /** The relay's files are matched by name, because the app's module chooses their folder later. */
 const PRIVATE = [
-  'conflux-data/**',
+  `${DATA_FOLDER}/**`,
   `${KEY_FILE}*`,
-  SEAL_KEY_FILE,
+  `${SEAL_KEY_FILE}*`,
   'rooms.sqlite*',
   'rooms.redb*',
 ].map((pattern) => `**/${pattern}`)
@@ -71,7 +72,10 @@ const dependsOn = (file, modules) => {
 const inProject = (module, { root, publicDir, build }) => {
   const options = module.default
   if (!(options?.authorize || options?.allowBackend) || options.url !== undefined) return module
-  const data = path.resolve(root, options.data ?? 'conflux-data')
+  const given = 'data' in options ? options.data : defaultDataFolder(root, true)
+  // `createServer` refuses it.
+  if (typeof given !== 'string' || given.trim() === '') return module
+  const data = path.resolve(root, given)
   for (const folder of [publicDir, build.outDir].filter(Boolean)) {
     if (`${data}${path.sep}`.startsWith(`${path.resolve(root, folder)}${path.sep}`))
       throw invalid(`\`data\` must not be in ${folder}, whose files are public`)

@@ -1,12 +1,14 @@
 // Validates the options that `createServer` adds to those of `serveRooms`.
+import { isProduction } from '../common/development.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
+import { defaultDataFolder } from './data-folder.js'
 import { DEFAULT_PATH } from './gateway.js'
 import { TIMES } from './settings.js'
 
 /** @import { ServerOptions } from '../types/server.js' */
 
 /** @param {unknown} value */
-const isText = (value) => typeof value === 'string' && value !== ''
+const isText = (value) => typeof value === 'string' && value.trim() !== ''
 /** @param {any} value */
 const isOrigin = (value) => /^[a-z][\w+.-]*:\/\/[^/*\sA-Z]+$/.test(value)
 /** @param {unknown} value */
@@ -45,6 +47,8 @@ const LISTS = {
 }
 /** These configure the server's own relay. */
 const RELAY_OPTIONS = ['data', 'waitForData', 'files', 'history', 'relayArgs', 'database', 'bus']
+/** These say where the rooms are. */
+const LOCATIONS = ['url', 'data', 'database', 'bus']
 /** @type {Record<string, number>} */
 const MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 
@@ -88,6 +92,14 @@ const checkRelay = (options) => {
   if (url !== undefined) {
     const unused = RELAY_OPTIONS.find((name) => options[name])
     if (unused) throw invalid(`\`${unused}\` is for the server's own relay, which \`url\` replaces`)
+    return
+  }
+  // The server would start with other rooms than the ones that were meant.
+  const unset = LOCATIONS.find((name) => name in options && options[name] === undefined)
+  if (unset) {
+    throw invalid(
+      `\`${unset}\` is undefined: set its environment variable, or leave the option out`,
+    )
   } else if (key !== undefined && typeof key !== 'string' && !(key instanceof Uint8Array)) {
     throw invalid(
       "without `url`, `key` must be a secret, as a string or bytes, for the server's own relay",
@@ -142,7 +154,9 @@ export const readOptions = (given) => {
   }
   if (options.onError !== undefined) checkFunction('onError', options.onError)
   checkRelay(options)
-  const { path = DEFAULT_PATH, data = 'conflux-data' } = options
+  const { path = DEFAULT_PATH, url } = options
+  const { data = url === undefined ? defaultDataFolder(process.cwd(), isProduction()) : '' } =
+    options
   const flags = {
     '--files': options.files,
     '--history': options.history,

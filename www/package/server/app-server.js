@@ -29,7 +29,7 @@ import { answerView } from './view-route.js'
 /** @import { ServeOptions } from './settings.js' */
 /** @import { ViewRequest } from './view-route.js' */
 
-const CALLER = { name: 'createServer', options: [...OWN_OPTIONS, 'view'], hidesBugs: true }
+const CALLER = { name: 'createServer', options: [...OWN_OPTIONS, 'view'] }
 
 /** @param {Conflux} conflux */
 const packagedRelay = (conflux) => {

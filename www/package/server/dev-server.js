@@ -2,7 +2,7 @@
 import { invalid } from '../common/options.js'
 import { AppServer } from './app-server.js'
 import { refuse, refuseUpgrade } from './forward.js'
-import { DEFAULT_PATH, isSameOrigin, routeOf } from './gateway.js'
+import { DEFAULT_PATH, routeOf } from './gateway.js'
 
 /** @import { IncomingMessage, ServerResponse } from 'node:http' */
 /** @import { Socket } from 'node:net' */
@@ -15,25 +15,6 @@ import { DEFAULT_PATH, isSameOrigin, routeOf } from './gateway.js'
  * @property {boolean} allowsDevUsers
  * @property {(error: Error) => void} report
  */
-
-/**
- * Deletes a room for the devtools, and allows its name again. Unlike a reset, that also makes pages
- * drop their copies and their pending performs.
- * @param {AppServer} server
- * @param {IncomingMessage} request
- * @param {ServerResponse} response
- * @param {URLSearchParams} query Names the room.
- */
-const startOver = async (server, request, response, query) => {
-  if (request.method !== 'POST' || !isSameOrigin(request))
-    return refuse(response, 403, "this route takes only a POST from the app's own pages")
-  for (const method of ['DELETE', 'PUT']) {
-    const answer = await server.fetch(`/api/rooms/-?${query}`, { method })
-    const { error } = await answer.json()
-    if (error) return refuse(response, answer.status, error.message)
-  }
-  return void response.writeHead(204).end()
-}
 
 export class DevServer {
   #conflux
@@ -85,10 +66,7 @@ export class DevServer {
   async middleware(request, response, next) {
     await this.#turn
     if (this.#server?.gateway.handleRequest(request, response)) return
-    const [route, query] = String(request.url).split('?')
-    if (this.#server && this.#host.allowsDevUsers && route === `${this.#path}/start-over`)
-      await startOver(this.#server, request, response, new URLSearchParams(query))
-    else if (!this.#server && routeOf(request, this.#path))
+    if (!this.#server && routeOf(request, this.#path))
       refuse(response, 503, "the server has failed: see Vite's output")
     else if (this.#routes) await this.#routes(request, response, next)
     else next()

@@ -14,6 +14,7 @@ import {
   refuse,
   refuseUpgrade,
 } from './forward.js'
+import { startOver } from './start-over-route.js'
 import { NOT_SERVED, answerToken } from './token-route.js'
 
 /** @import { IncomingMessage, ServerResponse } from 'node:http' */
@@ -38,11 +39,15 @@ export const DEFAULT_PATH = '/conflux'
 const HISTORY = '/api/rooms/-/history'
 const VIEW = `/api/${VIEW_ROUTE}`
 export const REVOCATIONS = '/api/revocations'
+const START_OVER = '/start-over'
+/** These ask `authorize`, so the app's middleware runs first. */
+const USER_ROUTES = ['/token', START_OVER]
 const FILES = '/api/rooms/-/files'
 const FILE = /^\/api\/rooms\/-\/files\/[0-9a-f]{64}$/
 /** The methods of each other route. */
 const ROUTES = new Map([
   ['/token', ['POST']],
+  [START_OVER, ['POST']],
   ['/ws', ['GET']],
   [VIEW, ['POST']],
   [`${FILES}/states`, ['POST']],
@@ -80,7 +85,7 @@ export const routeOf = (request, path) => {
  * Browsers say where a request comes from. Other clients have no cookies but their own.
  * @param {IncomingMessage} request
  */
-export const isSameOrigin = ({ headers }) => {
+const isSameOrigin = ({ headers }) => {
   const { origin, host = headers[':authority'], 'sec-fetch-site': site } = headers
   // This one also works behind a proxy that changes `Host`, but only HTTPS pages send it.
   if (site) return site === 'same-origin'
@@ -112,7 +117,8 @@ export class Gateway {
   handleRequest(request, response) {
     const found = this.#find(request)
     // With the CORS headers set here, a page on another origin can also read a middleware's 401.
-    if (this.isMounted && found?.route === '/token') return !this.#admit(request, response, found)
+    if (this.isMounted && found && USER_ROUTES.includes(found.route))
+      return !this.#admit(request, response, found)
     return Boolean(found) && this.serve(request, response)
   }
 
@@ -123,7 +129,7 @@ export class Gateway {
   serve(request, response, framework) {
     const found = this.#find(request)
     if (!found || !this.#admit(request, response, found)) return Boolean(found)
-    if (found.route === '/token') this.#sendToken(request, response, found, framework)
+    if (USER_ROUTES.includes(found.route)) this.#answerUser(request, response, found, framework)
     else if (found.route === VIEW) this.#sendView(request, response, found)
     else forwardRequest(this.#target(found), request, response)
     return true
@@ -160,10 +166,10 @@ export class Gateway {
 
   /** @param {IncomingMessage} request */
   #find(request) {
-    const found = routeOf(request, this.#settings.path)
-    return found && BACKEND_ROUTES.has(found.route) && !this.#settings.allowBackend
-      ? undefined
-      : found
+    const { path, allowBackend, allowsDevUsers } = this.#settings
+    const found = routeOf(request, path)
+    if (found?.route === START_OVER && !allowsDevUsers) return undefined
+    return found && BACKEND_ROUTES.has(found.route) && !allowBackend ? undefined : found
   }
 
   /** @param {Found} found */
@@ -234,16 +240,17 @@ export class Gateway {
   }
 
   /** @type {(request: IncomingMessage, response: ServerResponse, found: Found, framework?: Framework) => Promise<void>} */
-  async #sendToken(request, response, { query }, framework) {
+  async #answerUser(request, response, { route, query }, framework) {
     response.setHeader(TOKEN_HEADER, 'accepted')
     const forApp = framework?.request ?? request
-    const asked = { forApp, query, revocations: () => this.revocations }
-    const [status, text] = await answerToken(this.#settings, asked)
-    const room = query.get('room') ?? ''
+    const room = query.get(route === START_OVER ? 'name' : 'room') ?? ''
+    const asked = { forApp, room, devUser: query.get('user'), revocations: () => this.revocations }
+    const answer = route === START_OVER ? startOver : answerToken
+    const [status, text] = await answer(this.#settings, asked)
     const page = { token: text, room, version: Number(query.get('firstView')) }
     const wantsView = status === 200 && query.has('firstView') && acceptsGzip(request)
     const withView = wantsView && (await firstViewBody(this.#settings.fetch, page))
-    const body = withView || (status === 200 ? text : `conflux: ${text}\n`)
+    const body = withView || (status < 300 ? text : `conflux: ${text}\n`)
     try {
       if (withView) response.setHeader('content-encoding', 'gzip')
       if (framework) framework.send(status, body)

@@ -1,7 +1,7 @@
 // The keys for private values: the app's `sealKeys`, or in development one in the data folder.
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { isDevelopment, isProduction } from '../common/development.js'
+import { isDevelopment } from '../common/development.js'
 import { invalid } from '../common/options.js'
 import { deriveKey } from '../common/sealer.js'
 import { ensureKeyFile } from './key-file.js'
@@ -42,22 +42,18 @@ export const readSealKeys = (options, fallback) => {
 }
 
 /**
- * The key of a `createServer` without `sealKeys`, which is created when it is first needed. There is
- * none in production. Nor is there one if the rooms are elsewhere, because they could outlive it.
+ * The key of a `createServer` without `sealKeys`, which is created when it is first needed. Backups
+ * lack it, so it is only for development. Rooms that are stored elsewhere could outlive it.
  * @param {{ data: string, url?: string, database?: string, relayArgs: string[] }} options
  * @returns {GetKeys | undefined}
  */
 export const developmentKey = ({ data, url, database, relayArgs }) => {
   const hasDatabaseFlag = relayArgs.some((it) => it.startsWith('--database'))
-  if (isProduction() || url || database || process.env.CONFLUX_DATABASE || hasDatabaseFlag)
+  if (!isDevelopment() || url || database || process.env.CONFLUX_DATABASE || hasDatabaseFlag)
     return undefined
   const file = path.resolve(data, SEAL_KEY_FILE)
   const load = () => {
     ensureKeyFile(file)
-    if (!isDevelopment())
-      console.warn(
-        `conflux: sealing with the development key in ${file}, which backups do not include: set \`sealKeys\` before you deploy`,
-      )
     return readSealKeys({ sealKeys: [readFileSync(file, 'utf8')] })()
   }
   /** @type {SealKey[] | undefined} */

@@ -63,12 +63,11 @@ const KNOWN = [
  * @typedef {object} Caller
  * @property {string} name
  * @property {string[]} options Its own options.
- * @property {boolean} hidesBugs Users do not get the message of a method's bug.
  * @property {import('./seal-keys.js').GetKeys} [developmentKey]
  */
 
 /** @type {Caller} */
-const SERVE_ROOMS = { name: 'serveRooms', options: [], hidesBugs: false }
+const SERVE_ROOMS = { name: 'serveRooms', options: [] }
 
 /**
  * @param {ServeOptions} options
@@ -156,7 +155,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
   const sealerOf = (room) => createSealer(room, getKeys)
   const report = reporter(onError)
   const [reportBug, reportEffect] = [throttle(report), throttle(report)]
-  const watchdog = new Watchdog(times.methodTimeout, caller.hidesBugs)
+  const watchdog = new Watchdog(times.methodTimeout)
   const url = new URL(options.url)
   url.pathname = url.pathname.replace(/\/+$/, '')
   const address = url.href

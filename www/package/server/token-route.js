@@ -15,23 +15,23 @@ import { describe } from '../common/options.js'
 /**
  * @typedef {object} TokenRequest
  * @property {unknown} forApp What `authorize` gets as the request.
- * @property {URLSearchParams} query
+ * @property {string} room
+ * @property {string | null} devUser The user whom the page has named.
  * @property {() => number} revocations How often `revokeAccess` has been called.
  */
 /** @typedef {[status: number, text: string]} Answer A token, or why there is none. */
 
 export const NOT_SERVED = 'this room is not in the option `rooms`'
 
-/** @type {(settings: TokenSettings, asked: TokenRequest, room: string) => Promise<Answer>} */
-const decide = async (settings, { forApp, query, revocations }, room) => {
+/** @type {(settings: TokenSettings, asked: TokenRequest) => Promise<Answer>} */
+const decide = async (settings, { forApp, room, devUser, revocations }) => {
   const { authorize, allowsDevUsers, serves, sign } = settings
-  const devUser = query.get('user')
   if (!authorize) return [404, 'this server has no `authorize`: give the channel a `tokenUrl`']
   if (devUser !== null && !allowsDevUsers)
     return [403, 'development users work only under `vite dev`']
   if (!serves(room)) return [404, NOT_SERVED]
   const [askedAt, revokedBefore] = [Date.now(), revocations()]
-  const user = await authorize(forApp, room, devUser || undefined)
+  const user = await authorize(forApp, room, allowsDevUsers ? devUser || 'guest' : undefined)
   if (!user || (!user.sub && user.sub !== 0)) return [401, 'log in first']
   if (!user.role) return [403, 'this user has no access to this room']
   // The app may have decided before a revocation, which covers only tokens with an earlier date.
@@ -39,12 +39,10 @@ const decide = async (settings, { forApp, query, revocations }, room) => {
 }
 
 /** @type {(settings: TokenSettings, asked: TokenRequest) => Promise<Answer>} */
-export const answerToken = (settings, asked) => {
-  const room = asked.query.get('room') ?? ''
-  return decide(settings, asked, room).catch((cause) => {
+export const answerToken = (settings, asked) =>
+  decide(settings, asked).catch((cause) => {
     const why = cause instanceof Error ? cause.message : describe(cause)
     const error = fail('HOOK_FAILED', `\`authorize\` failed: ${why}`)
-    settings.report(Object.assign(error, { cause }), room)
+    settings.report(Object.assign(error, { cause }), asked.room)
     return [500, "`authorize` failed: see the server's log"]
   })
-}

@@ -75,7 +75,6 @@ const serialize = ({ machine }, name, action) => {
 
 export class Watchdog {
   #timeout
-  #hidesBugs
   /**
    * A perform is sent again if its judge was replaced meanwhile, and must not block this process
    * twice.
@@ -83,13 +82,9 @@ export class Watchdog {
    */
   #interrupted = new Map()
 
-  /**
-   * @param {number} timeout In ms; 0 for none.
-   * @param {boolean} hidesBugs A bug rejects its perform without its message.
-   */
-  constructor(timeout, hidesBugs) {
+  /** @param {number} timeout In ms; 0 for none. */
+  constructor(timeout) {
     this.#timeout = timeout
-    this.#hidesBugs = hidesBugs
   }
 
   /**
@@ -130,9 +125,7 @@ export class Watchdog {
           : undefined
         if (id) thrown = { bug }
         else if (bug) report(bug)
-        throw bug && this.#hidesBugs
-          ? fail(code, `${what} failed on the server: see its log`)
-          : error
+        throw bug ? fail(code, `${what} failed on the server: see its log`) : error
       }
       const message = `${what} did not return within ${this.#timeout} ms: see \`methodTimeout\``
       const timedOut = fail(code, message)

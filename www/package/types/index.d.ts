@@ -111,7 +111,7 @@ export interface WebsocketChannel {
   /** The room, 1 to 255 bytes: nodes in the same room reach each other. */
   room: string
   /**
-   * Rooms only: a JWT that identifies the user. Required if the relay has an `--auth-key`. A
+   * Rooms only: a JWT that identifies the user. Required if the relay has an `--auth-key`, and refused if not. A
    * function is called before the node connects, and retried with backoff until the relay accepts a
    * token.
    */
@@ -357,8 +357,8 @@ export interface Options<State, M extends Methods> {
   maxActionBytes?: number
   /**
    * Where the node stores its term, vote and log. An elastic cluster always uses `indexeddb`. A
-   * fixed cluster defaults to `memory`, and can use custom storage or, in Node.js, one folder per
-   * node.
+   * fixed cluster can use `memory`, custom storage or, in Node.js, one folder per node. It defaults
+   * to `memory`, but `members` requires this option unless the channel is in memory too.
    *
    * In a room: where the device caches the state that it shows until it connects. The default is
    * `indexeddb` on HTTPS pages, and `memory` (no cache) in Node.js, where a folder enables the

@@ -135,8 +135,8 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
   key: SigningKey | (() => SigningKey)
   /**
    * The keys for private values: secrets of at least 32 characters that differ from `key`. The first
-   * one seals, and all unseal. Back them up apart from the rooms. In development, `createServer`
-   * creates one in its `data` folder.
+   * one seals, and all unseal. Back them up apart from the rooms. With `NODE_ENV=development`,
+   * `createServer` creates one in its `data` folder.
    */
   sealKeys?: readonly string[] | undefined
   /** A room's name, or a prefix followed by `*`. Services with different rules must not overlap. */
@@ -255,7 +255,7 @@ export declare function serveRooms<State = any, M extends Methods = any, Own ext
 ): Service
 /**
  * Runs the methods of rooms on a relay that you run yourself. An app whose backend is Node.js can use
- * `createServer` instead. The relay needs `--auth-key` and `--judges role`. Throws `INVALID_OPTIONS`
+ * `createServer` instead. The relay needs `--auth-key`. Throws `INVALID_OPTIONS`
  * for a bad option.
  */
 export declare function serveRooms<
@@ -286,8 +286,8 @@ type MaybeUser = User | false | null | undefined
 
 /**
  * Decides who may enter a room. It runs when a page connects, and about every ten minutes after
- * that. Under `vite dev`, `devUser` is the development user of a window that was opened with
- * `?conflux-user=NAME`. Anywhere else it is `undefined`.
+ * that. Under `vite dev`, `devUser` is the name of a window that was opened with
+ * `?conflux-user=NAME`, and otherwise `guest`. Anywhere else it is `undefined`.
  */
 export type Authorize<Request = IncomingMessage> = {
   // With method syntax, `request` can be annotated with the type of your framework.
@@ -327,7 +327,11 @@ export interface ServerSettings {
   allowOrigins?: string[]
   /** The URL path under which the server has its routes. Default `/conflux`. */
   path?: string
-  /** The folder for the rooms and the key. Default `conflux-data`. */
+  /**
+   * The folder for the rooms and the key. Default `conflux-data`. If that does not exist, and neither
+   * `NODE_ENV=production` nor the Vite plugin rules out that it is served, the default is a folder
+   * in `~/.local/state/conflux`. Like `database`, `bus` and `url`, it must not be `undefined` or empty.
+   */
   data?: string | undefined
   /**
    * For deployments that start the new server before they stop the old one, such as `pm2 reload`. If
