@@ -11,7 +11,7 @@ import { serve } from '../browser/static.mjs'
 import { eventually, launch, openContext, openPage } from '../browser/support.mjs'
 import { packageDir, snippets } from '../node/support.mjs'
 import { answers, block } from '../relay/app-server.mjs'
-import { start } from '../relay/support.mjs'
+import { folderWith, start } from '../relay/support.mjs'
 
 const env = { ...process.env, CI: '1', NG_CLI_ANALYTICS: 'false' }
 const npx = (cwd, ...args) => execFileSync('npx', args, { cwd, encoding: 'utf8', env })
@@ -62,15 +62,18 @@ const freePort = async () => {
 /** Writes the guide's files, starts its server with empty rooms, and returns the server's origin. */
 const startGuide = async (t, polyfills) => {
   const port = await freePort()
-  for (const name of ['conflux-data', '.angular'])
-    await rm(inside(name), { recursive: true, force: true })
+  await rm(inside('.angular'), { recursive: true, force: true })
   await mkdir(inside('src/app'), { recursive: true })
   for (const { code } of guide)
     await writeFile(inside(/^\/\/ (.*)/.exec(code)[1]), code.replace('4000', port))
   await writeFile(inside('proxy.conf.json'), proxy.replace('4000', port))
   await configure({ browser: 'src/main.ts', tsConfig: 'tsconfig.guide.json', polyfills })
-  const options = { cwd: folder, env, killSignal: 'SIGTERM' }
-  start(t, 'node_modules/.bin/tsx', ['rooms.mts'], options)
+  const options = {
+    cwd: folder,
+    env: { ...env, XDG_STATE_HOME: folderWith() },
+    killSignal: 'SIGTERM',
+  }
+  start(t, 'node_modules/.bin/tsx', ['rooms.mts', '--dev'], options)
   await answers(`http://127.0.0.1:${port}`)
   return `http://127.0.0.1:${port}`
 }

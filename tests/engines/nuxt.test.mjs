@@ -6,7 +6,7 @@ import { after, it } from 'node:test'
 import { launch } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
 import { block } from '../relay/app-server.mjs'
-import { folderWith, run } from '../relay/support.mjs'
+import { run } from '../relay/support.mjs'
 import { edit, install, likeBetweenTabs, newProfile, openBoard, startServer } from './projects.mjs'
 
 process.env.NUXT_TELEMETRY_DISABLED = '1'
@@ -82,13 +82,9 @@ it('the plugin says that it cannot serve rooms, and the server of the guide does
       .replace(/3000|4000/g, (port) => (port === '3000' ? appPort : roomsPort))
   const option = (name) => local(new RegExp(`\`(${name}: .*?)\``).exec(page)[1])
   const options = `import { board } from './app/board.js'
-    const authorize = () => ({ sub: 'guest', role: 'write' })
+    const authorize = (request, room, devUser) => ({ sub: devUser, role: 'write' })
     export default { shared: board, authorize, ${option('allowOrigins')} }`
-  // The guide keeps the rooms in the user's home folder.
-  const script = local(await block('server', '// room-server.js')).replace(
-    'homedir()}',
-    `${JSON.stringify(folderWith())}}`,
-  )
+  const script = local(await block('server', '// room-server.js'))
   const plugin = `import conflux from 'conflux-wasm/vite'
     $& vite: { plugins: [conflux({ server: 'server.js' })] },`
   await edit(t, inside('nuxt.config.js'), 'export default {', plugin)

@@ -64,7 +64,7 @@ const shareThroughProxy = async (t, version, command) => {
     'room-server.js': await recipe('// room-server.js'),
     'vite.config.js': await recipe('proxy:'),
   })
-  const env = { ...process.env, HOME: home, USERPROFILE: home }
+  const env = { ...process.env, HOME: home, USERPROFILE: home, XDG_STATE_HOME: undefined }
   const rooms = start(t, process.execPath, ['room-server.js'], { cwd: project.cwd, env })
   const isUp = () => fetch(`http://127.0.0.1:${port}`).catch(() => {})
   await eventually(isUp, () => rooms.log)
@@ -143,7 +143,10 @@ for (const version of [5, 6, 7, 8]) {
 
     for (const command of ['dev', 'preview']) {
       it(`serves rooms with the plugin in \`vite ${command}\``, async (t) => {
-        const project = createProject(version, WITH_ROOMS)
+        // A preview has no development users.
+        const user = command === 'preview' ? "sub: 'ann'" : '$&'
+        const server = WITH_ROOMS['server.js'].replace('sub: devUser', user)
+        const project = createProject(version, { ...WITH_ROOMS, 'server.js': server })
         if (command === 'preview') await project.build()
         await likeBetweenUsers(t, (await project.serve(t, command)).site)
       })

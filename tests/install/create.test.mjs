@@ -11,7 +11,16 @@ import { launch, openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
 import { eventually, run, start } from '../relay/support.mjs'
 import { edit, usesNextTemplate } from './next-app.mjs'
-import { FRAMEWORKS, addTodo, hasTwoUsers, npm, serving, sharesTodos } from './project.mjs'
+import {
+  FRAMEWORKS,
+  addLogin,
+  addTodo,
+  admitsNobody,
+  hasTwoUsers,
+  npm,
+  serving,
+  sharesTodos,
+} from './project.mjs'
 import { startRegistry } from './registry.mjs'
 
 const release = process.env.CONFLUX_RELEASE
@@ -78,8 +87,11 @@ for (const framework of FRAMEWORKS) {
         )
       })
       for (const script of ['check', 'test', 'build']) await npm(['run', script], options)
-      if (share === 'devices')
-        await serving('start', options, (address) => sharesTodos(browser, address, share))
+      if (share !== 'devices') return
+      await serving('start', options, (address) => admitsNobody(browser, address))
+      await addLogin(options)
+      await npm(['run', 'build'], options)
+      await serving('start', options, (address) => sharesTodos(browser, address, share))
     })
   }
 }
@@ -117,6 +129,7 @@ it('an app with a server goes from development to production, and survives SIGKI
     next()
   })`
   edit(cwd, 'src/server.ts', 'app.use(server.express())', `${login}\n$&`)
+  await addLogin(options)
   await npm(['run', 'build'], options)
   const listed = async (address, texts) => {
     const page = await openPage(await browser.newContext(), address)
@@ -151,6 +164,7 @@ it('an app with a server goes from development to production, and survives SIGKI
 
 it("the steps of the template's Dockerfile give a server that needs only its volume", async (t) => {
   const { cwd: context } = await createWithServer('container')
+  await addLogin({ cwd: context })
   const steps = (await readFile(path.join(context, 'Dockerfile'), 'utf8')).trim().split(/\n+/)
   const [stages, variables] = [[], {}]
   let command

@@ -8,7 +8,7 @@ import { openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
 import { eventually, join, run, secret, start } from '../relay/support.mjs'
 import { shot } from '../site/host.mjs'
-import { npm } from './project.mjs'
+import { admitsNobody, npm } from './project.mjs'
 
 /** Runs npm in a process group, and ends it as Ctrl-C does. */
 export const startNpm = (t, args, options) => {
@@ -163,6 +163,13 @@ export const usesNextTemplate = async (t, browser, { cwd, env: inherited = proce
 
     const secrets = `CONFLUX_KEY=${secret}\nSESSION_SECRET=other-${secret}\n`
     writeFileSync(path.join(cwd, '.env.production.local'), secrets)
+    const closed = startNpm(t, ['start', '--', '--hostname', '127.0.0.1'], careless)
+    await closed.logged(/Ready in/)
+    await admitsNobody(browser, site)
+    await closed.stop()
+
+    edit(cwd, 'lib/login.ts', "process.env.NODE_ENV === 'development'", 'true')
+    await npm(['run', 'build'], options)
     await startNpm(t, ['run', 'start:rooms'], options).logged(/listening/)
     const app = startNpm(t, ['start', '--', '--hostname', '127.0.0.1'], options)
     await app.logged(/Ready in/)

@@ -66,6 +66,26 @@ export const sharesTodos = async (browser, address, share) => {
   for (const context of contexts) await context.close()
 }
 
+/** In production, a project without a login shows that instead of its list. */
+export const admitsNobody = async (browser, address) => {
+  const context = await browser.newContext()
+  const page = await openPage(context, address)
+  await page.waitForSelector('text=admits nobody until you add a login')
+  assert.ok(await page.isHidden('form'))
+  await shot(page, 'template-without-login')
+  await context.close()
+}
+
+/** Gives a project with a server a login that takes everybody for Ann. */
+export const addLogin = async ({ cwd }) => {
+  const file = path.join(cwd, 'src/server.ts')
+  const code = await readFile(file, 'utf8')
+  await writeFile(
+    file,
+    code.replace(/console\.warn.*\s+return null/, "return { sub: 'ann', role: 'write' }"),
+  )
+}
+
 export const addTodo = async (page, text) => {
   await page.fill('form input', text)
   await page.press('form input', 'Enter')

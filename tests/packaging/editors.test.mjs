@@ -3,7 +3,7 @@
 // `CONFLUX_ENGINE` selects the browser.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { mkdir, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import http from 'node:http'
 import { createRequire } from 'node:module'
 import { connect, createServer } from 'node:net'
@@ -134,6 +134,9 @@ const serve = async (t, root) => {
 /** Serves the workspace with its own server, and at `address` without one. */
 const serveWorkspace = async (t) => {
   const root = path.join(folder, 'examples/workspace')
+  // A preview has no development users.
+  const server = path.join(root, 'server.js')
+  await writeFile(server, (await readFile(server, 'utf8')).replace('devUser,', "devUser ?? 'ann',"))
   const build = { outDir: 'dist-tabs' }
   const tabs = await preview(t, { root, mode: 'tabs', build, configFile: false })
   const port = await preview(t, { root })

@@ -10,13 +10,15 @@ import { needs } from '../needs.mjs'
 import { launch, openPage } from '../browser/support.mjs'
 import { freePort, startRelay } from '../node/support.mjs'
 import { startRedis } from '../node/servers.mjs'
+import { folderWith } from '../relay/support.mjs'
 
+const XDG_STATE_HOME = folderWith()
 const running = new Set()
 const folder = path.join(process.env.CONFLUX_PACKAGING, 'examples')
 
 /** Runs `npm start` in an example. Returns its address and a function that stops it. */
 const start = async (name, args = [], env = {}) => {
-  const options = { cwd: path.join(folder, name), env: { ...process.env, ...env }, detached: true, stdio: ['ignore', 'pipe', 'inherit'] }
+  const options = { cwd: path.join(folder, name), env: { ...process.env, XDG_STATE_HOME, ...env }, detached: true, stdio: ['ignore', 'pipe', 'inherit'] }
   const child = spawn('npm', ['start', '--silent', ...args], options)
   let text = ''
   for await (const chunk of child.stdout.iterator({ destroyOnReturn: false })) {

@@ -10,6 +10,8 @@ import { launcher, packageOf } from '../../xtask/pack-relay.mjs'
 import { launch } from '../browser/support.mjs'
 import {
   FRAMEWORKS,
+  addLogin,
+  admitsNobody,
   followsRules,
   hasTwoUsers,
   npm,
@@ -70,6 +72,9 @@ it('the template for devices starts its server, serves no private files, and pas
   options.env = await installRelay()
   await writeFile(at('.npmrc'), '')
   for (const script of ['check', 'test', 'build']) await npm(['run', script], options)
+  await serving('start', options, (address) => admitsNobody(browser, address))
+  await addLogin(options)
+  await npm(['run', 'build'], options)
   await serving('start', options, (address) => sharesTodos(browser, address, 'devices'))
   await serving('dev', options, async (address) => {
     await hasTwoUsers(browser, address, options.cwd)
@@ -81,6 +86,9 @@ it('the template for devices starts its server, serves no private files, and pas
 it('the template with a document for devices passes its test, and works in production', async () => {
   const options = { ...create('react', 'devices', '--document'), env: await installRelay() }
   for (const script of ['check', 'test', 'build']) await npm(['run', script], options)
+  await serving('start', options, (address) => admitsNobody(browser, address))
+  await addLogin(options)
+  await npm(['run', 'build'], options)
   await serving('start', options, async (address) => {
     await sharesTodos(browser, address, 'devices')
     await showsFirstView(browser, address)

@@ -1,9 +1,9 @@
 import { methods, reduce } from './src/form.js'
 
-// Everybody who can open the page may fill in the form.
+// Only `vite dev` passes `devUser`. docs/production.md shows how to add your login.
 export default {
   rooms: 'trip',
   methods,
   reduce,
-  authorize: () => ({ sub: 'guest', role: 'write' }),
+  authorize: (_request, _room, devUser) => ({ sub: devUser, role: 'write' }),
 }

@@ -1,11 +1,15 @@
-// The workspace's server, which the plugin in vite.config.js runs. It lets everybody in as one user:
+// The workspace's server, which the plugin in vite.config.js runs. Only `vite dev` passes `devUser`.
 // docs/production.md shows how to add your login.
 import { yjsOptions } from 'conflux-wasm/yjs'
 import { titles } from './src/titles.js'
 
 export default {
   rooms: { 'workspace-list': titles, 'workspace-document-*': yjsOptions() },
-  authorize: () => ({ sub: 'anybody', role: 'write', claims: { history: true } }),
+  authorize: (_request, _room, devUser) => ({
+    sub: devUser,
+    role: 'write',
+    claims: { history: true },
+  }),
   history: '30d',
   files: '1GB',
 }

@@ -6,7 +6,7 @@ import options, { routes } from './server'
 const port = Number(process.env.PORT || 3000)
 const host = process.env.HOST || '127.0.0.1'
 
-const server = await createServer(options)
+const server = await createServer({ data: 'conflux-data', ...options })
 const app = express()
 app.set('trust proxy', 1) // behind an HTTPS proxy, a session cookie then gets the Secure attribute
 const http = app.use(routes(server), express.static('dist')).listen(port, host)

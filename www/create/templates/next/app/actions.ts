@@ -1,11 +1,13 @@
 'use server'
 import { redirect } from 'next/navigation'
 import { MAX_PUBLISHED, addDocument, claimPublication } from '@/lib/db'
+import { NO_LOGIN, hasLogin } from '@/lib/login'
 import { rooms } from '@/lib/rooms'
 import { getSession } from '@/lib/session'
 
 // Each login is a new user, so nobody can log in as somebody else.
 export async function logIn(form: FormData) {
+  if (!hasLogin) throw new Error(NO_LOGIN)
   const session = await getSession()
   session.user = { sub: crypto.randomUUID(), name: String(form.get('name')).slice(0, 40) }
   await session.save()

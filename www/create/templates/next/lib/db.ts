@@ -4,11 +4,13 @@ import type { User } from './session'
 
 export const MAX_PUBLISHED = 3
 
+const url = process.env.DATABASE_URL ?? 'file:app.db'
+if (!url.trim()) throw new Error('DATABASE_URL is empty: set it, or remove it')
 let client: Client | undefined
 
 async function query(sql: string, ...args: InValue[]) {
   if (!client) {
-    const opened = createClient({ url: process.env.DATABASE_URL || 'file:app.db', timeout: 5000 })
+    const opened = createClient({ url, timeout: 5000 })
     await opened.execute(`CREATE TABLE IF NOT EXISTS documents (
       id TEXT PRIMARY KEY, owner TEXT, title TEXT, log_index INTEGER DEFAULT 0, published INTEGER DEFAULT 0)`)
     client = opened

@@ -10,6 +10,7 @@ const port = Number(process.env.ROOMS_PORT || 4000)
 
 const server = await createServer({
   key: process.env.CONFLUX_KEY,
+  data: 'conflux-data',
   allowBackend: true, // for lib/rooms.ts
   history: '30d',
   methods,

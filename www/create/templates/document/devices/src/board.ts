@@ -1,5 +1,6 @@
 import { devtools } from 'conflux-wasm/devtools'
 import { createShared } from 'conflux-wasm/shared'
+import { showNoLogin } from './no-login'
 import { rules } from './rules'
 
 export const board = createShared({
@@ -13,8 +14,9 @@ export const board = createShared({
 
 // A method's result appears only once Conflux has loaded, so the page says that it is on its way.
 board.subscribe(() => {
-  const { pending, connected } = board.status()
+  const { pending, connected, denial } = board.status()
   document.body.classList.toggle('waiting', pending > 0 && !connected)
+  if (denial === 'login') showNoLogin()
 })
 
 // Alt+Shift+D opens the devtools, which can also start over with the initial state.

@@ -2,9 +2,13 @@ import type { Authorize, Server } from 'conflux-wasm/server'
 import express from 'express'
 import { rules } from './rules'
 
-// Lets everybody in, as one user. Replace 'guest' with the id of the request's logged-in user.
-// `devUser` is the name in ?conflux-user=ann, and only `npm run dev` passes it.
-const authorize: Authorize = (req, room, devUser) => ({ sub: devUser ?? 'guest', role: 'write' })
+// Add your login here: return the id of the request's user as `sub`. `devUser` is "guest" or the
+// name in ?conflux-user=ann, and only `npm run dev` passes it.
+const authorize: Authorize = (req, room, devUser) => {
+  if (devUser) return { sub: devUser, role: 'write' }
+  console.warn('A visitor was refused, because this app has no login yet: see src/server.ts')
+  return null
+}
 
 export default { rooms: '__NAME__', shared: rules, authorize }
 

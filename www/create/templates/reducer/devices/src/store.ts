@@ -1,6 +1,7 @@
 import conflux from 'conflux-wasm'
 import { devtools } from 'conflux-wasm/devtools'
 import { methods } from './methods'
+import { showNoLogin } from './no-login'
 import { reduce } from './reducer'
 
 export const node = conflux({
@@ -14,6 +15,9 @@ export const node = conflux({
 })
 
 node.on('rejected', ({ error }) => alert(error.message))
+node.on('error', (error) =>
+  Object(error.cause).status === 401 ? showNoLogin() : console.error(error),
+)
 node.on('outdated', () => confirm('The app has changed. Reload?') && location.reload())
 
 // Alt+Shift+D opens the devtools, which can also start over with the initial state.
