@@ -36,6 +36,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/access.test.mjs",
     "tests/relay/backend-client.test.mjs",
     "tests/relay/capacity.test.mjs",
+    "tests/relay/closed.test.mjs",
     "tests/relay/many-documents.test.mjs",
     "tests/relay/private.test.mjs",
     "tests/relay/file-copies.test.mjs",
