@@ -26,9 +26,10 @@ const addOffline = async (t, server, options) => {
   await goOffline(ann, page)
   return { ann, page, file: await add(page, 1, 300_000) }
 }
-const statusOf = async (server, { id }) =>
-  (await call(server, 'GET /api/rooms/{room}/files/{id}', { token: judgeToken(), room: 'r', id }))
-    .status
+const statusOf = async (server, { id }) => {
+  const request = { token: server.hasKey && judgeToken(), room: 'r', id }
+  return (await call(server, 'GET /api/rooms/{room}/files/{id}', request)).status
+}
 
 describe('between tabs', () => {
   it('files outlive the tabs, until they are removed or the cluster is destroyed', async (t) => {

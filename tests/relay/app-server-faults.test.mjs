@@ -28,6 +28,7 @@ const SERVER = `
     methods: { add(job) { return { ...job, due: this.now + job.delay } }, done: end('done'), failed: end('failed') },
     reduce: ${reduce},
     authorize: ({ headers }) => ({ sub: headers.cookie, role: 'write' }),
+    data: 'conflux-data',
     idleTimeout: 0,
     onError() {},
     onOpen: ({ node }) => runEffects(node, {

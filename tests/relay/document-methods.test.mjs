@@ -5,7 +5,7 @@ import { describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
 import { createShared, entry } from '../node/documents.mjs'
-import { imported as conflux } from '../node/support.mjs'
+import { imported as conflux, useNodeEnv } from '../node/support.mjs'
 import { block, listening, project, toJs } from './app-server.mjs'
 import { eventually, folderWith, run, secret } from './support.mjs'
 
@@ -109,6 +109,7 @@ describe('the guide', () => {
   })
 
   it('seals a value, and shows it only to its user', async (t) => {
+    useNodeEnv(t, 'development')
     const server = await serve(t, {
       shared: { ...rules, initial: { moods: {} } },
       methods: {

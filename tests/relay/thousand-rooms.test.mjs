@@ -16,7 +16,7 @@ const SERVER = `
   import { createServer } from 'conflux-wasm/server'
   import { methods, reduce } from './app.js'
   const authorize = ({ headers }) => ({ sub: headers.cookie, role: 'write' })
-  const server = await createServer({ methods, reduce, authorize })
+  const server = await createServer({ methods, reduce, authorize, data: 'conflux-data' })
   console.log('port', (await server.listen(0)).address().port)`
 
 const options = { timeout: 600_000, skip: process.platform !== 'linux' && 'needs /proc' }

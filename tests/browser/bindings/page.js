@@ -90,7 +90,7 @@ globalThis.reset = async (library, id) => {
     async firstView(html, state) {
       await create({ channel: channel('a'), storage: 'memory' })
       await app.set({ note: 'late' })
-      const admitted = new Promise((resolve) => (app.admit = () => resolve('token')))
+      const admitted = new Promise((resolve) => (app.admit = () => resolve('')))
       const node = conflux({ ...model, channel: { ...channel('a'), token: () => admitted } })
       target.innerHTML = html
       app.served = target.querySelector('a')
