@@ -56,8 +56,8 @@ const LIMITS = [
   { name: 'text', limit: 14_500, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 56_500, code: `export { ${ENHANCER} } from './redux.js'` },
-  { name: 'zustand', limit: 53_250, code: "export { shared } from './zustand.js'" },
+  { name: 'redux: the enhancer', limit: 59_000, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'zustand', limit: 55_750, code: "export { shared } from './zustand.js'" },
 ]
 
 /** @param {import('esbuild').BuildOptions} options */

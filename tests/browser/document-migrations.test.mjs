@@ -89,7 +89,8 @@ describe('unsent work is converted', () => {
     await eventually(second, 'Boolean(board.get().notes)')
     await work(second, "board.set('notes', [{ text: 'Call Bob' }])")
     await Promise.all([first, second].map(closePage))
-    const migrate = ({ notes = [] }) => ({
+    const migrate = ({ notes = [], ...others }) => ({
+      ...others,
       memos: notes.map(({ text }) => ({ id: crypto.randomUUID(), text })),
     })
     await release(2, { migrate })

@@ -75,7 +75,10 @@ it('typing in a deleted card is handed back once after a reload', async (t) => {
 
 it('also if the change was committed before the reload, and arrives in a snapshot', async (t) => {
   let onJudged = () => {}
-  const { page, bob, connection } = await setUp(t, () => void onJudged())
+  const { page, bob, connection } = await setUp(t, () => {
+    onJudged()
+    return true
+  })
   connection.set('down')
   await edit(page, TYPE)
   bob.set('cards', [])

@@ -343,12 +343,13 @@ describe('is not shown', () => {
       assert.equal(await idsIn(site), 'a,b,stored')
     })
 
-  it("with the app's own token, which a warning says", async (t) => {
+  it("with the app's own token, which is a mistake in the options", async (t) => {
     const site = await siteWithRoom(t)
     const token = await site.server.token('board', site.user)
-    const page = await site.visit(`{ firstView: true, channel: { token: '${token}' } }`)
-    await page.evaluate('board.ready()')
-    assert.match(await page.evaluate('logged.join()'), /^conflux: `firstView` is ignored beside/)
+    const before = "addEventListener('error', (event) => event.preventDefault())"
+    const options = `{ firstView: true, channel: { token: '${token}' } }`
+    const page = await site.visit(options, { before })
+    await assert.rejects(page.evaluate('board.ready()'), /`firstView` cannot use `channel.token`/)
   })
 
   it('if its script cannot be loaded', async (t) => {

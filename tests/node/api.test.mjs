@@ -66,19 +66,11 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         assert.throws(wrong({ storage: 'indexeddb' }), /`storage` must be "memory"/)
       })
 
-      it('warns of unknown options and ignores them', async () => {
-        const { warn } = console
-        const warnings = []
-        console.warn = (text) => warnings.push(text)
-        const cycle = {}
-        cycle.self = cycle
-        try {
-          await conflux({ ...good('typo'), electionTimout: { min: 1 }, app: cycle, onError() {} }).close()
-        } finally {
-          console.warn = warn
-        }
-        assert.equal(warnings.length, 3)
-        assert.match(warnings[0], /no option `electionTimout`/)
+      it('refuses unknown options', () => {
+        assert.throws(() => conflux({ ...good('typo'), electionTimout: { min: 1 } }), {
+          code: 'INVALID_OPTIONS',
+          message: /no option `electionTimout`/,
+        })
       })
 
       it('refuses an asynchronous reducer, and a state that JSON cannot carry', () => {

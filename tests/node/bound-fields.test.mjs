@@ -84,7 +84,6 @@ describe('a missing item', () => {
   for (const [name, path, store] of [
     ['an index for an id', ['cards', 0, 'text']],
     ['a typo', ['card', 'a', 'text']],
-    ['a path to the whole item', ['cards', 'a']],
     ['a function that does not create it', ['cards', 'b', 'text'], () => {}],
     ['a function that throws', ['cards', 'b', 'text'], () => assert.fail('no such card')],
   ])
@@ -100,6 +99,11 @@ describe('a missing item', () => {
       assert.equal(warned.length, 1)
       assert.ok(warned[0].includes(`\`${path.join('.')}\``), warned[0])
     })
+
+  it('throws for a path to the whole item', async (t) => {
+    const { ann } = await open(t, { cards })
+    assert.throws(() => fieldAt(ann, ['cards', 'a']), /bound to `cards.a`, which needs the rule/)
+  })
 
   it('causes no warning while it loads, after its deletion, or in production', async (t) => {
     inDevelopment(t)
@@ -196,7 +200,7 @@ describe('every id and key can be bound', () => {
   it('and `{ key: ' * ' }` is never another item, while the wildcard still searches', async (t) => {
     warnings(t)
     const data = { signs: { '+': 'plus' }, items: [item('first')] }
-    const { ann } = await open(t, data, { 'signs.*': TEXT })
+    const { ann } = await open(t, data, { 'signs.*': TEXT, 'items.*.more.text': TEXT })
     fieldAt(ann, ['signs', { key: '*' }]).type('times')
     fieldAt(ann, ['items', { key: '*' }, 'text']).type('x')
     fieldAt(ann, ['items', { key: '*' }, 'more', 'text']).type('x')

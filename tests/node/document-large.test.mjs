@@ -50,7 +50,10 @@ it('validate, methods and the node give the app frozen values after an edit', as
       note(this.getProvisionalState())
     },
   }
-  const { ann, judge } = await openEdited(t, { methods, validate: (_, state) => note(state) })
+  const { ann, judge } = await openEdited(t, {
+    methods,
+    validate: (_, state) => note(state) ?? true,
+  })
   await ann.perform('look')
   for (const state of [ann.node.getState(), judge.node.getProvisionalState()]) note(state.doc)
   assert.ok(seen.length >= 25)

@@ -157,9 +157,8 @@ describe('a method', () => {
     assert.deepEqual(ann.get(), { todo: [], done: [{ id: 'a', text: 'typed' }] })
   })
 
-  it('skips validate, and is not an undo step', async (t) => {
-    const validate = (_change, state, _performer, next) => next.cards.length <= state.cards.length
-    const { ann } = await openDocuments(t, { ...retro, validate })
+  it('is not an undo step', async (t) => {
+    const { ann } = await openDocuments(t, retro)
     ann.set('title', 'Plan')
     await ann.perform('add', [{ id: 'a' }])
     await ann.undo()
@@ -271,7 +270,8 @@ describe('a mistake', () => {
       [{ methods: { dispatch() {} } }, /`dispatch`: rename/],
       [{ methods: { vote: 5 } }, /`methods.vote` must be a function/],
       [{ methodsOnly: 'votes' }, /must be a list of top-level keys/],
-      [{ methodsOnly: ['cards.*.votes'] }, /must be a list of top-level keys/],
+      [{ methodsOnly: ['cards.*.votes'] }, /list only top-level keys/],
+      [{ methodsOnly: ['vote'] }, /`methodsOnly` has `vote`.*did you mean `votes`/],
     ]) {
       const page = create(options)
       for (let i = 0; i < 2; i++)
@@ -279,10 +279,6 @@ describe('a mistake', () => {
       await page.settled()
       assert.equal(page.status().pending, 0)
     }
-    const warned = warnings(t)
-    await create({ reduce() {}, methodsOnly: ['vote'] }).ready()
-    assert.match(warned[0], /ignores `reduce`/)
-    assert.match(warned[1], /`methodsOnly` has `vote`.*did you mean `votes`/)
   })
 
   it('such as a perform after close, or on a server, rejects', async (t) => {
@@ -297,7 +293,7 @@ describe('a mistake', () => {
 
 describe('the user', () => {
   const observing = (seen) => ({
-    validate: (_change, _state, { user }) => void seen.add(`validate ${user}`),
+    validate: (_change, _state, { user }) => Boolean(seen.add(`validate ${user}`)),
     methods: {
       clear: serverOnly(() => ({ title: '' })),
       whoami() {

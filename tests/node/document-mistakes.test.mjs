@@ -1,11 +1,14 @@
-// What a document does about typos in its options, values that break its rules, and a replaced root.
+// What a document or store does about mistakes in its options, values that break its rules, and a
+// replaced root.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { add, createShared, entry, openDocuments } from './documents.mjs'
-import { inDevelopment, redux, settle, warnings } from './stores.mjs'
+import { inDevelopment, members, openStore, redux, settle, warnings } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
+import { fieldAt } from './text-field.mjs'
 
 const { empty, set } = await entry('collection')
+const [inNode, { runEffects }] = [await entry('sharednode'), await entry('effects')]
 const counter = { kind: 'counter' }
 const initial = {
   title: '',
@@ -27,13 +30,20 @@ const warningsOf = async (t, options, edit) => {
   return warned
 }
 
-describe('a typo is named once, and the document opens', () => {
+describe('a mistake in the options of a document throws', () => {
   for (const [options, expected] of [
-    [{ validator() {} }, /no option `validator`, so it is ignored: did you mean `validate`/],
+    [{ validator() {} }, /no option `validator`: did you mean `validate`/],
     [{ migration() {} }, /mean `migrate`/],
     [{ onReject() {} }, /mean `onRejected`/],
     [{ ofline: true }, /mean `offline`/],
-    [{ colour: 'red' }, /no option `colour`, so it is ignored$/],
+    [{ colour: 'red' }, /no option `colour`: remove it$/],
+    [{ reduce() {} }, /has no `reduce`/],
+    [{ undo: { puase: 5 } }, /`undo` has no option `puase`: did you mean `pause`/],
+    [{ firstView: true, channel: { token: 'a' } }, /`firstView` cannot use `channel.token`/],
+    [{ methodsOnly: ['like'] }, /`methodsOnly` has `like`, which `initial` lacks.* mean `likes`/],
+    [{ methodsOnly: ['box.x'] }, /`box.x`, which `initial` lacks/],
+    [{ initial: { box: { shapes: empty } } }, /in `initial`, `box.shapes` is a collection/],
+    [{ initial: { likes: '5' }, merge: { likes: counter } }, /`likes` is "5".* needs a number/],
     [{ merge: { likes: 'counter' } }, /`likes` the rule 'counter'.* `{ kind: 'counter' }`/],
     [{ merge: { likes: 'count' } }, /{ kind: 'counter' }/],
     [{ merge: { title: 'date' } }, /{ kind: 'date' }/],
@@ -43,18 +53,93 @@ describe('a typo is named once, and the document opens', () => {
     [{ merge: { 'cards.likes': counter } }, /mean `cards\.\*\.likes`/],
     [{ merge: { 'cards[].likes': counter } }, /mean `cards\.\*\.likes`/],
     [{ merge: { 'days[*].likes': counter } }, /mean `days\.\*\.likes`/],
-    [{ local: ['cards.selected'] }, /`local` has `cards.selected`.* mean `cards\.\*\.selected`\?$/],
+    [{ local: ['cards.selected'] }, /`local` has `cards.selected`.* mean `cards\.\*\.selected`/],
     [{ local: { 'card.*.selected': false } }, /mean `cards\.\*\.selected`/],
   ]) {
     it(
       JSON.stringify(options, (_, value) => (typeof value === 'function' ? '…' : value)),
       async (t) => {
-        const warned = await warningsOf(t, options)
-        assert.equal(warned.length, 1, warned.join('\n'))
-        assert.match(warned[0], expected)
+        const error = { code: 'INVALID_OPTIONS', message: expected }
+        const all = {
+          conflux,
+          room: `mistakes-${++rooms}`,
+          channel: { name: 'memory' },
+          initial,
+          ...options,
+        }
+        assert.throws(() => inNode.createShared(all), error)
+
+        // A page checks them when its engine has loaded.
+        const reported = t.mock.method(console, 'error', () => {})
+        const page = createShared(all)
+        t.after(page.close)
+        await assert.rejects(page.ready(), error)
+        assert.deepEqual(reported.mock.calls[0].arguments, [page.status().error])
+        assert.equal(page.node, undefined)
       },
     )
   }
+})
+
+it('hot reloading reports such a mistake too', async (t) => {
+  globalThis.document = {}
+  t.after(() => delete globalThis.document)
+  t.mock.method(console, 'error', () => {})
+  const options = { conflux, room: 'reloaded', channel: { name: 'memory' }, initial }
+  const page = createShared(options)
+  t.after(page.close)
+  await page.ready()
+  const reloaded = createShared({ ...options, validator() {} })
+  t.after(reloaded.close)
+  await reloaded.loaded()
+  assert.match(page.status().error.message, /no option `validator`/)
+})
+
+describe('a mistake in the options throws for', () => {
+  for (const [options, message] of [
+    [{ validator() {} }, /no option `validator`/],
+    [{ validate: { parse() {} } }, /`validate` must be a function/],
+    [{ channel: { name: 'memory', room: 'r', rol: 'read' } }, /`channel` has no option `rol`/],
+    [{ merge: { likes: 'counter' } }, /{ kind: 'counter' }/],
+    [{ local: ['cards.draft'] }, /mean `cards\.\*\.draft`/],
+  ])
+    it(`a store: ${Object.keys(options)}`, (t) => {
+      const all = { ...members(1)[0], ...options }
+      const error = { code: 'INVALID_OPTIONS', message }
+      for (const library of ['redux', 'zustand'])
+        assert.throws(() => openStore(t, library, initial, all), error)
+      const ofServer = { sync: Object.keys(initial), initialState: initial, ...all }
+      assert.throws(() => conflux(redux.sharedOptions(ofServer)), error)
+    })
+
+  it('an effect', () => {
+    const options = { outbox: () => [], run() {}, done: 'done', atempts: 3 }
+    assert.throws(() => runEffects(null, options), /no option `atempts`/)
+  })
+
+  it('a bound field without the kind `text`', async (t) => {
+    const rules = { merge: { 'cards.*.text': { kind: 'text' } }, local: ['cards.*.draft'] }
+    const { ann } = await openDocuments(t, { initial, ...rules })
+    const store = openStore(
+      t,
+      'zustand',
+      { ...initial, own: '' },
+      { ...members(1)[0], ...rules, sync: ['title', 'cards'] },
+    )
+    for (const source of [ann, store]) {
+      for (const path of ['title', ['cards', 'a', 'note']])
+        assert.throws(() => fieldAt(source, path), {
+          code: 'INVALID_OPTIONS',
+          message: /kind: 'text'/,
+        })
+      for (const key of ['text', 'draft']) {
+        fieldAt(source, ['cards', 'a', key]).type('x')
+        assert.equal(source.get().cards[0][key], 'x')
+      }
+    }
+    fieldAt(store, 'own').type('x')
+    assert.equal(store.get().own, 'x')
+  })
 })
 
 it('right options and values get no warning', async (t) => {
@@ -89,32 +174,57 @@ it('right options and values get no warning', async (t) => {
   assert.deepEqual(await warningsOf(t, options, edit), [])
 })
 
-describe('development warns about', () => {
+describe('the judge hands back', () => {
   const merge = { likes: counter, 'cards.*.likes': counter, days: { kind: 'keyed' } }
   const large = Array.from({ length: 100 }).reduce((all, _, i) => set(all, i, i), empty)
   for (const [name, changes, expected] of [
-    ['a counter with text', { likes: '51' }, /^conflux: `likes` .* be a number, and is "51"/],
-    ['a new item like that', { cards: [{ id: 'b', likes: '5' }] }, /`cards.b.likes` has the kind/],
-    [
-      'a list that is none',
-      { days: 'Monday' },
-      /`days` has the kind 'keyed', so it must be a list/,
-    ],
+    ['a counter with text', { likes: '51' }, /^`likes` is "51".* needs a number/],
+    ['a new item like that', { cards: [{ id: 'b', likes: '5' }] }, /`cards.b.likes` is "5"/],
+    ['a list that is none', { days: 'Monday' }, /`days` is "Monday".* kind 'keyed' needs a list/],
     ['a small collection', { box: { shapes: empty } }, /`box.shapes` is a collection/],
+    ['a collection in place of an object', { box: empty }, /`box` is a collection/],
     ['a large collection', { shapes: large }, /`shapes` is a collection/],
   ]) {
     it(name, async (t) => {
-      assert.deepEqual(await warningsOf(t, { merge }, (page) => page.set(changes)), [])
-      inDevelopment(t)
-      for (const warned of [
-        await warningsOf(t, { merge }, (page) => page.set(changes)),
-        await warningsOf(t, { merge, initial: { ...initial, ...changes } }),
-      ]) {
-        assert.equal(warned.length, 1, warned.join('\n'))
-        assert.match(warned[0], expected)
-      }
+      const { ann, judge } = await openDocuments(t, {
+        initial,
+        merge,
+        methods: { put: (it) => it },
+      })
+      ann.set(changes)
+      await settle(ann)
+      assert.deepEqual(ann.rejected, ['NOT_JSON'])
+      assert.match(ann.messages[0], expected)
+      assert.ok(ann.changes[0].dropped.length > 0)
+      await assert.rejects(ann.perform('put', [changes]), { message: expected })
+      await settle(ann, judge)
+      assert.deepEqual([ann.get(), judge.get()], [initial, initial])
     })
   }
+
+  it("an edit of a collection under a store's `sync`", async (t) => {
+    warnings(t)
+    const store = openStore(t, 'redux', { shapes: empty }, members(1)[0])
+    store.set(({ shapes }) => ({ shapes: set(shapes, 'a', 1) }))
+    await settle(store)
+    assert.deepEqual([store.rejected[0].error.code, store.get().shapes], ['NOT_JSON', empty])
+  })
+
+  it('only the edits of a collection that a document already has', async (t) => {
+    const shapes = set(empty, 'a', 1)
+    const { ann, open } = await openDocuments(t, { initial })
+    ann.set('title', 'Plan')
+    await settle(ann)
+    const bob = await open({ version: 2, migrate: (old) => ({ ...old, shapes }) })
+    bob.set('likes', 1)
+    await settle(bob)
+    bob.set('shapes', set(shapes, 'b', 2))
+    await settle(bob)
+    assert.deepEqual([bob.get().likes, bob.get().shapes, bob.rejected], [1, shapes, ['NOT_JSON']])
+    bob.set('shapes', { a: 1 })
+    await settle(bob)
+    assert.deepEqual(bob.getState().shapes, { a: 1 })
+  })
 })
 
 const ROOTS = [null, 5, 'text', ['a'], undefined]
@@ -151,7 +261,7 @@ describe('a document stays an object', () => {
       it(`and an edit in version ${version} repairs one that is ${JSON.stringify(root)}`, async (t) => {
         warnings(t)
         const seen = []
-        const validate = ({ paths }, state) => void seen.push([paths[0][0], state])
+        const validate = ({ paths }, state) => seen.push([paths[0][0], state]) > 0
         const { ann, open } = await openDocuments(t, { initial: { cards: [] }, validate })
         const store = { sync: ['doc'], merge: { doc: '@@conflux' } }
         const oldJudge = conflux({

@@ -121,7 +121,8 @@ it('a method streams an answer while a user edits its start, and both see string
           return { title: this.getProvisionalState().title + word }
         },
       },
-      validate: (_, state, __, next) => void types.add(typeof state.title).add(typeof next.title),
+      validate: (_, state, __, next) =>
+        types.add(typeof state.title).add(typeof next.title).size > 0,
     },
   )
   const field = fieldAt(ann, 'title').setSelectionRange(0)
@@ -433,11 +434,8 @@ describe('a bound field', () => {
   })
 
   it('explains a missing rule and wrong arguments', async (t) => {
-    const warned = warnings(t)
     const { ann } = await openBoard(t)
-    fieldAt(ann, 'plain').type('ab')
-    assert.deepEqual([ann.get().plain, warned.length], ['ab', 1])
-    assert.match(warned[0], /add `'plain': \{ kind: 'text' \}`/)
+    assert.throws(() => fieldAt(ann, 'plain'), { code: 'INVALID_OPTIONS', message: /kind: 'text'/ })
     for (const args of [[ann], [ann, ['todo', undefined, 'text']], [undefined, 'title']])
       assert.throws(() => fieldAt(...args), { code: 'INVALID_ARGUMENT' })
   })

@@ -224,7 +224,10 @@ it('after `settled()`, the page no longer shows the redo of a rejected change', 
 for (const isPending of [false, true])
   it(`a deletion that arrives in a snapshot is undone in full, pending: ${isPending}`, async (t) => {
     let onJudged = () => {}
-    const validate = () => void onJudged()
+    const validate = () => {
+      onJudged()
+      return true
+    }
     const { ann, bob } = await openList(t, [{ id: 'todo', items: [] }], { validate })
     const cards = [{ id: 'todo', items: cardsOf('a') }]
     // Ann loses her connection when she has sent her deletion, and has not seen Bob's addition.

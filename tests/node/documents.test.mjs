@@ -181,7 +181,7 @@ it('other rules need a version, also in a hot reload', async (t) => {
   const forgot = create({ ...ann.options, merge: {} })
   await assert.rejects(forgot.ready(), /`merge` has changed: raise `version`/)
   assert.equal(forgot.status().error.code, 'CANNOT_LOAD')
-  const migrate = (stored) => ({ heading: stored.title })
+  const migrate = (stored) => ({ heading: stored.title, title: undefined })
   const raised = create({ ...ann.options, merge: {}, version: 2, migrate })
   await raised.ready()
   assert.deepEqual([raised.get().heading, raised.status().error], ['Plan', null])

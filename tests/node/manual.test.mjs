@@ -27,7 +27,8 @@ for (const [name, order, changes] of [
     const { ann } = await openDocuments(t, {
       initial: { left: 10, right: 0, moves: 0 },
       methods,
-      validate: (_change, _state, _performer, next) => void validated.push(describe(next)),
+      validate: ({ method }, _state, _performer, next) =>
+        Boolean(method || validated.push(describe(next))),
     })
     const steps = {
       left: () => ann.set('left', 7),

@@ -207,7 +207,7 @@ const bill = (time, ...tags) => ({ due: new Date(time), tags: new Set(tags) })
 
 it('date, map and set: they merge, keep their identity, and are stored as JSON', async (t) => {
   const seen = []
-  const validate = (_action, _state, _performer, next) => void seen.push(next)
+  const validate = (_action, _state, _performer, next) => seen.push(next) > 0
   const data = {
     bills: new Map([
       [1, bill(0, 'a')],

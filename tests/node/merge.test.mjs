@@ -309,7 +309,7 @@ it('reports an edit of an item that only its own defaults had', async (t) => {
 
 it('keeps local properties with their rows, and hidden ids out of the data', async (t) => {
   const seen = []
-  const validate = (_action, state, _performer, next) => void seen.push(state, next)
+  const validate = (_action, state, _performer, next) => seen.push(state, next) > 0
   const options = { local: ['rows.*.isOpen'], validate }
   const { ann, bob } = await openRoom(t, { rows: [{ text: 'a' }, { text: 'b' }] }, options)
   edit(bob, (d) => (d.rows[0].isOpen = true))

@@ -120,8 +120,8 @@ describe('options', () => {
 
   it('reach the core as plain values, with the keys that it knows', () => {
     const { core } = make({
-      members: ['a', 'b'], clusterSize: null, electionTimeout: { min: 1, max: 2, other: 3 }, durability: 'strict',
-      channel: { name: 'memory', channel: 'x', secret: () => {} },
+      members: ['a', 'b'], clusterSize: null, electionTimeout: { min: 1, max: 2 }, durability: 'strict',
+      channel: { name: 'memory', channel: 'x', token: () => {} },
     })
     const { options } = core
     assert.deepEqual(options.members, ['a', 'b'])
@@ -137,15 +137,12 @@ describe('options', () => {
     assert.match(refused({ electionTimeout: { min() {} } }), /`electionTimeout.min` must not be a function$/)
   })
 
-  it('that nobody knows are warned of, and only those', () => {
-    const warnings = []
-    console.warn = (text) => warnings.push(text)
-    make({ serialize: (x) => x, deserialize: (x) => x, migrate: (x) => x, maxVoters: 3, wether: 1, toString: 2 })
-    assert.deepEqual(warnings, [
-      'conflux: there is no option `wether`: it is ignored',
-    ])
-    assert.match(refused({ reduce: undefined, reducer: reduce }), /`reduce` is required$/)
-    assert.equal(warnings.at(-1), 'conflux: there is no option `reducer`: it is ignored')
+  it('that nobody knows are refused, and only those', () => {
+    make({ serialize: (x) => x, deserialize: (x) => x, migrate: (x) => x, maxVoters: 3, wether: undefined })
+    assert.match(refused({ wether: 1 }), /no option `wether`/)
+    assert.match(refused({ toString: 2 }), /no option `toString`/)
+    assert.match(refused({ electionTimeout: { mni: 1 } }), /`electionTimeout` has no option `mni`/)
+    assert.match(refused({ reduce: undefined, reducer: reduce }), /no option `reducer`/)
   })
 
   it('may have a reducer that changes the old state, of which a console warns once', () => {

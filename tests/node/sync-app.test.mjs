@@ -65,7 +65,7 @@ it('shows `validate` the defaults of unwritten paths, and the released `paths`',
   const initialState = { notes: { items: [], tags: ['all'] } }
   for (const hasJudge of [false, true]) {
     const calls = []
-    const validate = ({ paths }, state, _, next) => void calls.push([paths, state, next])
+    const validate = ({ paths }, state, _, next) => calls.push([paths, state, next]) > 0
     const channel = { name: 'memory', room: `plain-${hasJudge}` }
     const options = { sync: ['notes.items', 'notes.tags'], channel }
     if (hasJudge) {

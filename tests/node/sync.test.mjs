@@ -247,7 +247,7 @@ it('does not trust a change with patches', async (t) => {
     sharedOptions({
       sync: ['doc.list'],
       local: ['doc.list.*.selected'],
-      validate: ({ paths }) => void seen.push(paths),
+      validate: ({ paths }) => seen.push(paths) > 0,
       ...members(1)[0],
     }),
   )

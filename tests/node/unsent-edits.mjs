@@ -20,7 +20,7 @@ export const release = async (t, options) => {
   const open = async (options) => {
     const channel = { name: 'memory', room, claims: { sub: randomUUID() } }
     const page = library
-      ? openStore(t, library, options.initial, { ...options, channel })
+      ? openStore(t, library, options.initial, { ...options, initial: undefined, channel })
       : createShared({ conflux, room, channel, ...options })
     if (!library) t.after(page.close)
     await settle({ node: page.node ?? (await page.loaded()) })

@@ -90,6 +90,7 @@ const withDocument = async (t, warnings) => {
       const added = Object.fromEntries(build.types.map((type) => [type, []]))
       const shared = { ...app, initial: { ...app.reduce(), ...added } }
       shared.methods = shared.reduce = undefined
+      shared.migrate = (stored, from) => ({ ...stored, ...app.migrate(stored, from) })
       const options = {
         shared,
         methods: undefined,

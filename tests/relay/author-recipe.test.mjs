@@ -70,7 +70,7 @@ it("refuses every edit of another user's card", async (t) => {
   const change = { type: '@@conflux/change', label: 'set', edits }
   await assert.rejects(bob.node.perform('dispatch', [change]), { message: NOT_YOURS })
   await assert.rejects(bob.perform('addCard', ['a']), /its own id/)
-  await assert.rejects(bob.perform('addCard', [{}]), /its own id/)
+  await assert.rejects(bob.perform('addCard', [{}]), /not cards/)
   assert.deepEqual([await stored(), server.errors], [[A, B], []])
 })
 

@@ -61,7 +61,7 @@ describe('the guide', () => {
   it('adds methods to a room that has data, and lets a moderator restore it', async (t) => {
     const data = path.join(folderWith(), 'data')
     const before = await serve(t, { shared: { merge: rules.merge }, data, history: '30d' })
-    const old = visit(t, before, 'bob', { methods: {}, methodsOnly: [] })
+    const old = visit(t, before, 'bob', { ...NO_RULES, merge: rules.merge })
     old.set('cards', [{ id: 'a', author: 'bob', text: 'Stored' }])
     await old.settled()
     await Promise.all([old.close(), before.close()])
@@ -110,8 +110,9 @@ describe('the guide', () => {
 
   it('seals a value, and shows it only to its user', async (t) => {
     useNodeEnv(t, 'development')
+    const initial = { ...rules.initial, moods: {} }
     const server = await serve(t, {
-      shared: { ...rules, initial: { moods: {} } },
+      shared: { ...rules, initial, methods: { setMood() {} } },
       methods: {
         setMood(mood) {
           const { user } = this.performer
@@ -121,7 +122,6 @@ describe('the guide', () => {
       view: ({ moods }, { sub }, { unseal }) =>
         moods[sub] ? unseal(moods[sub], `mood/${sub}`) : null,
     })
-    const initial = { moods: {} }
     const [ann, bob] = ['ann', 'bob'].map((user) => visit(t, server, user, { initial }))
     const views = new Map()
     for (const page of [ann, bob])
@@ -166,7 +166,7 @@ it('a view asks again for what its selector names, and that of the node for any 
 })
 
 it("a server's method replaces the document's, and a bug in it is reported", async (t) => {
-  const shared = { initial: { title: '' }, methods: { name: () => ({ title: 'Guess' }) } }
+  const shared = { initial: { title: '' }, methods: { name: () => ({ title: 'Guess' }), bug() {} } }
   const methods = { name: () => ({ title: 'Secret' }), bug: () => ({ title: NaN }) }
   const server = await serve(t, { shared, methods })
   const page = visit(t, server, 'ann', { ...NO_RULES, ...shared })

@@ -85,8 +85,10 @@ it('docs/history.md lists the changes, and only the server forgets them', async 
   let onOpen
   const opened = new Promise((resolve) => (onOpen = resolve))
   const { site } = await serveDocument(t, {
-    shared: (await importRecipe(files, 'planner.js')).board,
-    methods: { clear: () => ({ cards: [] }) },
+    shared: {
+      initial: (await importRecipe(files, 'planner.js')).board.get(),
+      methods: { clear: () => ({ cards: [] }) },
+    },
     authorize: () => ({ sub: 'ann', name: 'Ann', role: 'write', claims: { history: true } }),
     history: '30d',
     onOpen,

@@ -55,7 +55,10 @@ it("only a small change that runs none of the app's code skips the watchdog", as
     for (;;);
   }
   const methodTimeout = 500
-  const page = await visit(t, await serve(t, { shared: board, methods: { loop }, methodTimeout }))
+  const page = await visit(
+    t,
+    await serve(t, { shared: { ...board, methods: { loop } }, methodTimeout }),
+  )
   const timers = t.mock.method(vm.Script.prototype, 'runInContext').mock
   const timersFor = async (changes) => {
     timers.resetCalls()
@@ -139,22 +142,19 @@ it('outside a page, users with their own token or headers never share a connecti
   assert.deepEqual(authors, ['ann', 'ann'])
 })
 
-it('a server names the typos in a document, also in production, and starts', async (t) => {
+it('a server does not start with a typo in a document, also in production', async (t) => {
   const { env } = process
   t.after(() => (process.env = env))
   process.env = { ...env, NODE_ENV: 'production' }
-  const warned = warnings(t)
   const no = () => false
   for (const [options, expected] of [
     [{ shared: { ...board, validator: no } }, /no option `validator`.* mean `validate`/],
     [{ shared: createShared({ ...board, Validate: no }) }, /`Validate`.* mean `validate`/],
     [{ shared: board, validate: { parse: no } }, /`validate` must be a function, and is an object/],
     [{ shared: { initial: { likes: 0 }, merge: { likes: 'counter' } } }, /{ kind: 'counter' }/],
+    [{ shared: { ...board, methodsOnly: ['titel'] } }, /`titel`, which `initial` lacks/],
   ]) {
-    const server = await serve(t, options)
-    await server.read('r')
-    assert.equal(warned.length, 1, warned.join())
-    assert.match(warned.pop(), expected)
+    await assert.rejects(serve(t, options), { code: 'INVALID_OPTIONS', message: expected })
   }
 })
 

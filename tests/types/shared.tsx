@@ -128,3 +128,9 @@ saveChanges(board, 'title', { from: board.get().title, to: 'Bills' })
 saveChanges(board, ['cards', expense.id], { from: expense, to: { amount: '7' } })
 // @ts-expect-error
 saveChanges(board, ['cards', expense.id], { to: expense })
+
+// @ts-expect-error: only `true` accepts
+createShared({ name: 'a', initial: { n: 0 }, validate: (_, { n }) => (n ? 'No' : undefined) })
+// @ts-expect-error
+createShared({ name: 'a', validate() {} })
+createShared({ name: 'a', validate: ({ method }) => method?.startsWith('add') ?? true })

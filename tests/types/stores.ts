@@ -135,3 +135,6 @@ const useList = create<{ list: string[]; fetch(): void }>()(
   }),
 )
 useList.logout(() => useList.setState(useList.getInitialState(), true))
+
+// @ts-expect-error: only `true` accepts
+sharedOptions({ sync: ['cart'], validate() {} })

@@ -23,7 +23,7 @@ const model = {
   methods: { dispatch: (action) => check(action) ?? action },
   reduce,
 }
-const slices = { shared: { doc: reduce }, validate: check }
+const slices = { shared: { doc: reduce }, validate: (action) => check(action) ?? true }
 const dispatch = (node, action) => node.perform('dispatch', [action]).catch(() => {})
 
 /** Replaces the page's content. `app` then has the new components' controls and observations. */

@@ -3,7 +3,7 @@
 import { backoff } from '../common/backoff.js'
 import { fail, report } from '../common/errors.js'
 import { contextOf } from '../common/host-of.js'
-import { checkFunction, describe, invalid } from '../common/options.js'
+import { checkFunction, checkNames, describe, invalid } from '../common/options.js'
 import { followNode } from '../common/source.js'
 
 /** @import { Runner, Step } from '../common/finishing.js' */
@@ -13,6 +13,11 @@ import { followNode } from '../common/source.js'
 /** @typedef {EffectOptions<any, any, any>} Options */
 
 const RETRIES = { first: 1000, longest: 60_000 }
+/**
+ * With these options, a perform skips `validate`.
+ * @type {{}}
+ */
+const AS_EFFECT = { [Symbol.for('conflux.effect')]: true }
 const LONGEST_TIMER = 60_000
 /** With its offset, so that it means the same on every node. */
 const ISO_TIME = /^\d{4}-\d\d-\d\dT.*(Z|[+-]\d\d:\d\d)$/
@@ -53,7 +58,9 @@ const withDefaults = (options) => {
     throw invalid(`\`attempts\` must be a whole number above 0, and is ${describe(attempts)}`)
   if (options.failed !== undefined && options.attempts === undefined)
     throw invalid('`failed` needs `attempts`: without a limit, an effect is retried forever')
-  return { outbox, run, done, due, cancelable, attempts, failed }
+  const all = { outbox, run, done, due, cancelable, attempts, failed }
+  checkNames('runEffects', Object.keys(options), Object.keys(all))
+  return all
 }
 
 /** @implements {Runner} */
@@ -243,7 +250,7 @@ class Effects {
   async #record(method, id) {
     const { signal } = this.#stopped
     for (let count = 1; !signal.aborted && this.#find(id); count++) {
-      if (await this.#attempt(id, signal, () => this.#node.perform(method, [id]))) return
+      if (await this.#attempt(id, signal, () => this.#node.perform(method, [id], AS_EFFECT))) return
       await pauseAfter(count, signal)
     }
   }

@@ -1,6 +1,7 @@
 // Wrappers for methods, which check the caller or the arguments first.
 import { fail } from '../common/errors.js'
 import { badArgument, isMissing } from '../common/options.js'
+import { isServer } from '../common/roles.js'
 
 /** @import { Callback, Judge } from '../api/context.js' */
 /** @import { Schema } from '../types/methods.js' */
@@ -86,16 +87,6 @@ export const withArgs = (schemas, method) => {
     const texts = [...issues.slice(0, MAX_ISSUES).map(describeIssue), ...more]
     return fail('INVALID_ARGUMENT', texts.join('; '))
   }
-}
-
-/**
- * Whether a method's caller has the `judge` role. Only the relay sets this claim. Memory rooms
- * do not, but there a judge still knows itself.
- * @param {Judge} node
- */
-const isServer = (node) => {
-  const { id, claims } = node.performer
-  return claims?.role === 'judge' || (node.status().access === 'judge' && id === node.status().id)
 }
 
 /** @type {(method: Callback) => Callback} */

@@ -232,7 +232,7 @@ export class Context {
     this.load = load
     this.platform = platform
     this.handles = handles
-    // First, because it warns of names that do not exist: what is required may have one of those.
+    // First, because it throws for names that do not exist: what is required may have one of those.
     this.options = plain(options)
     this.channelOptions = options.channel
     this.machine = new Machine(options)

@@ -1,6 +1,6 @@
 // The user's methods and reducer, as the core calls them. To the core actions are JSON, and states
 // are any values.
-import { decodeArgs, withNulls } from '../common/args.js'
+import { decodeArgs, encodeArgs, withNulls } from '../common/args.js'
 import { traitsOf } from '../common/builtin.js'
 import { isProduction, skipsGuards } from '../common/development.js'
 import { fail } from '../common/errors.js'
@@ -36,6 +36,8 @@ import { createFrozenCopies } from './frozen-copies.js'
  * @property {() => void} [flush] Performs what the store has held back.
  * @property {(state: unknown) => unknown} [plain] Turns a state into the app's.
  * @property {(state: unknown) => unknown} [mirror] Turns a state into the app's JSON.
+ * @property {(method: string, isEffect?: boolean) => string} [marks] Whitespace that goes before a
+ *   perform's arguments: see sync/node/marks.js.
  * @property {boolean} [isDocument] The node belongs to `createShared`.
  * @property {TextAccess} [texts] For bound text fields.
  * @property {(action: unknown) => boolean} [isChange] Whether an action needs none of the app's code.
@@ -131,6 +133,8 @@ export class Machine {
    * @type {unknown[] | undefined}
    */
   args
+  /** The text before the running method's arguments. */
+  marks = ''
   /** The running method is a prediction that needs a key, even if it catches the error. */
   dropsAction = false
   /** The option `view`. */
@@ -194,6 +198,7 @@ export class Machine {
     this.dropsAction = false
     try {
       this.args = decodeArgs(args)
+      this.marks = args.slice(0, args.indexOf('['))
       action = method.apply(node, withNulls(this.args))
       if (action instanceof Error) throw action
     } catch (error) {
@@ -209,6 +214,17 @@ export class Machine {
       `\`${name}\` returned a Promise: methods must be synchronous`,
     )
     return this.toJson(action, `\`${name}\`: action`)
+  }
+
+  /**
+   * A perform's arguments as the core carries them.
+   * @param {string} name
+   * @param {unknown[]} args
+   * @param {{ root?: string, isEffect?: boolean }} [how] `root` names the arguments in errors.
+   */
+  encodeCall(name, args, { root = `\`${name}\`: arguments`, isEffect } = {}) {
+    const json = encodeArgs(args, (list) => this.toJson(list, root))
+    return (this.hooks.marks?.(name, isEffect) ?? '') + json
   }
 
   /**

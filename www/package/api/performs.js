@@ -1,6 +1,6 @@
 // Hands performs to the core, and implements the JavaScript side of their options
 // (src/client/latest.rs and dependent.rs).
-import { decodeArgs, encodeArgs, keepUndefined, withNulls } from '../common/args.js'
+import { decodeArgs, keepUndefined, withNulls } from '../common/args.js'
 import { call, fail } from '../common/errors.js'
 import { wantsCopy } from '../common/listeners.js'
 import { badArgument } from '../common/options.js'
@@ -19,7 +19,7 @@ const DEPENDENT = 2 ** 32 - 1
  *   ticket: number,
  *   name: string,
  *   args: unknown[],
- *   options: PerformOptions,
+ *   options: PerformOptions & { isEffect?: boolean },
  * ) => void}
  */
 export const submit = (
@@ -27,7 +27,7 @@ export const submit = (
   ticket,
   name,
   args,
-  { timeout, optimistic, latest, combine, sendAs, onPredict },
+  { timeout, optimistic, latest, combine, sendAs, onPredict, isEffect },
 ) => {
   const { machine, tickets } = context
   const series = latest === undefined ? undefined : tickets.series(name, latest)
@@ -37,7 +37,7 @@ export const submit = (
     if (combined) args = combined
     else series.key = ticket
   }
-  const json = encodeArgs(args, (list) => machine.toJson(list, `\`${name}\`: arguments`))
+  const json = machine.encodeCall(name, args, { isEffect })
   // Earlier performs run now, so that only this one runs in `predict`.
   if (onPredict) context.core.provisional()
   const replaced = context.core.perform(
@@ -110,7 +110,7 @@ const sendLater = async (context, ticket, sendAs) => {
     if (final)
       [name, json] = [
         `${final[0]}`,
-        encodeArgs([...(final[1] ?? [])], (list) => context.machine.toJson(list, '`sendAs`')),
+        context.machine.encodeCall(`${final[0]}`, [...(final[1] ?? [])], { root: '`sendAs`' }),
       ]
   } catch (/** @type {any} */ thrown) {
     error = thrown

@@ -123,6 +123,7 @@ class Conflux {
         combine,
         sendAs,
         onPredict,
+        isEffect: options[Symbol.for('conflux.effect')],
       })
     } catch (/** @type {any} */ error) {
       // If the core has crashed, the stack may have been too full to say so.
@@ -191,6 +192,11 @@ class Conflux {
   /** For `withArgs`. */
   get [Symbol.for('conflux.args')]() {
     return this.#context.machine.args
+  }
+
+  /** For sync/node/marks.js. */
+  get [Symbol.for('conflux.marks')]() {
+    return this.#context.machine.marks
   }
 
   get performer() {

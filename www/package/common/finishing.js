@@ -18,7 +18,8 @@ import { contextOf, hostOf } from './host-of.js'
 
 /**
  * The page's jobs, how often it has logged out, what to call with the next login's id, the
- * journals of its open nodes, and the uploads that its stopped nodes still finish.
+ * journals of its open nodes, the uploads that its stopped nodes still finish, and what a document
+ * calls before it returns its state (sync/node/stale-reads.js).
  * Global, because each entry bundles its own copy of this file.
  * @returns {Set<Job> & {
  *   logouts?: number,
@@ -26,6 +27,7 @@ import { contextOf, hostOf } from './host-of.js'
  *   onLogout?: Set<(login: string) => void>,
  *   journals?: Set<{ database?: string }>,
  *   uploading?: Set<Uploads>,
+ *   onRead?: () => void,
  * }}
  */
 export const jobs = () => {

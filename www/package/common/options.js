@@ -138,10 +138,16 @@ const FUNCTIONS = [
   'hot',
 ]
 
+/** The same for the options of channels. */
+const CHANNEL_OPTIONS = ['token', 'tokenUrl', 'headers', 'role', 'claims', 'WebSocket', 'io']
+
+/** @type {(options: any) => string[]} */
+const givenIn = (options) => Object.keys(options).filter((name) => options[name] !== undefined)
+
 export const NODE_OPTIONS = /* @__PURE__ */ FUNCTIONS.concat(/* @__PURE__ */ Object.keys(OPTIONS))
 
 /**
- * Copies the options for the core, plain values only, with the kind of the cluster. Warns of
+ * Copies the options for the core, plain values only, with the kind of the cluster. Throws for
  * unknown options.
  * @param {AppOptions} options
  */
@@ -163,11 +169,18 @@ export const plain = (options) => {
     }
     return value
   }
+  checkNames('conflux', givenIn(options), NODE_OPTIONS)
   /** @type {Record<string, unknown>} */
   const result = { kind: kindOf(options) }
   for (const [name, keys] of Object.entries(OPTIONS)) {
     const value = check(options[/** @type {keyof AppOptions} */ (name)], name)
     const isObject = value !== null && typeof value === 'object' && !Array.isArray(value)
+    // A custom channel is the app's own object.
+    if (isObject && keys.length > 0 && value.name !== 'custom') {
+      const known = name === 'channel' ? [...keys, ...CHANNEL_OPTIONS] : keys
+      const odd = givenIn(value).find((key) => !known.includes(key))
+      if (odd) throw invalid(`\`${name}\` has no option \`${odd}\`; it has ${known.join(', ')}`)
+    }
     result[name] = isObject
       ? Object.fromEntries(keys.map((key) => [key, check(value[key], `${name}.${key}`)]))
       : value
@@ -176,11 +189,6 @@ export const plain = (options) => {
   for (const name of /** @type {const} */ (['persistentStorage', 'productionGuards'])) {
     if (typeof (options[name] ?? true) !== 'boolean')
       throw invalid(`\`${name}\` must be true or false, and is ${describe(options[name])}`)
-  }
-  for (const name of Object.keys(options)) {
-    if (!(name in OPTIONS) && !FUNCTIONS.includes(name)) {
-      console.warn(`conflux: there is no option \`${name}\`: it is ignored`)
-    }
   }
   return /** @type {PlainOptions} */ (result)
 }

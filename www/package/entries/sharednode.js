@@ -2,6 +2,7 @@
 // module, so a server's bundler needs no setting for it.
 import { internalsOf } from '../common/source.js'
 import { createHandle } from '../sync/document/create-shared.js'
+import { checkDocument } from '../sync/node/document-checks.js'
 import { connector } from './connector.js'
 
 /** @import { SharedDocument } from '../sync/document/shared-document.js' */
@@ -24,6 +25,7 @@ export const createShared = (options) => {
   const handle = createHandle(
     options,
     async ({ options: { conflux } }) => conflux && connector(conflux),
+    checkDocument,
   )
   if (options.conflux || !globalThis.document) return handle
   const document = /** @type {SharedDocument} */ (internalsOf(handle)?.document)

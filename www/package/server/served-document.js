@@ -1,5 +1,6 @@
 // The document that `onOpen` gets: a room's node, with the app's state. It has no `set`, because a
 // server edits through methods.
+import { jobs } from '../common/finishing.js'
 import { hostOf } from '../common/host-of.js'
 import { INTERNALS } from '../common/source.js'
 
@@ -20,6 +21,7 @@ export const servedDocument = (node) => {
     perform: node.perform.bind(node),
     subscribe: node.subscribe.bind(node),
     getState() {
+      jobs().onRead?.()
       const stored = node.getState()
       if (!last || last.stored !== stored) last = { stored, state: plain(stored) }
       return last.state

@@ -100,7 +100,7 @@ const check = (options, caller) => {
  * @param {Caller} [caller]
  */
 export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
-  const options = expandShared(given, (message) => console.warn(`conflux: ${message}`))
+  const options = expandShared(given)
   check(options, caller)
   const {
     rooms,

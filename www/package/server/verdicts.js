@@ -21,8 +21,11 @@ import { runUntilDeadline } from './time-limit.js'
 /** @typedef {(method: string, claims: string, performId: string, error?: any) => void} OnJudged */
 /** @typedef {{ change: Action, state: Slices }} Attempt A change, and the state before it. */
 
-/** With these codes, the node has refused what a method or the reducer returned. */
-const BAD_RESULTS = ['NOT_JSON', 'ASYNC_METHOD', 'REDUCER_FAILED']
+/**
+ * With these codes, the node has refused what a method, `validate` or the reducer returned, or lacks
+ * a rule that the page has.
+ */
+const BAD_RESULTS = ['NOT_JSON', 'ASYNC_METHOD', 'REDUCER_FAILED', 'INVALID_OPTIONS']
 /** An edit of more items is named by its list, because each item would repeat the list's path. */
 const MAX_ITEMS = 100
 /** In ms. A page can send edits whose items take very long to find. */

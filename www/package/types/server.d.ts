@@ -390,7 +390,10 @@ export interface DocumentOptions<State = any, M extends Methods = any, Own exten
   extends Omit<Hooks<State, any>, 'onOpen'>, Pick<SharedOptions<State>, 'validate'> {
   /** The result of `createShared`, or its options. `merge` and `version` must be those of the pages. */
   shared: Shared<State, M> | SharedOptions<State, M>
-  /** More methods, which pages never download. They replace those of `shared` with the same name. */
+  /**
+   * More methods, which pages never download. They replace those of `shared` with the same name.
+   * Only your backend and effects can call one that `shared` does not declare.
+   */
   methods?: Own & InlineMethods<State>
   /**
    * Called each time the server has opened a room and has its state, for example to start

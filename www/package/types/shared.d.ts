@@ -44,7 +44,7 @@ export interface DocumentPerformer extends Performer {
   user: string
 }
 
-/** What a document's method has as `this`. `getProvisionalState()` is the state that it changes. */
+/** What a document's method has as `this`. `getState()` and `getProvisionalState()` both return the state that it changes. */
 export interface DocumentJudge<State> extends Judging<State> {
   readonly performer: DocumentPerformer
 }
@@ -105,24 +105,26 @@ export interface DocumentRules<State, M extends Methods = Methods, Wrapped = Sta
    * runs them to show their result at once, so they must be synchronous and have no side effects.
    */
   methods?: M & InlineMethods<StateOf<State>, Wrapped>
-  /** The top-level keys that only methods can change. */
+  /** The keys of `initial` that only methods can change. */
   methodsOnly?: readonly string[]
   /**
-   * Runs on the server, or in the leading tab, before a page's change is committed. Return `false`, a
-   * message or an Error to reject it. Must be synchronous. It does not run for methods.
+   * Runs on the server, or in the leading tab, before a user's edit or the result of their method is
+   * committed. Return `true` to accept it, and `false`, a message or an Error to reject it. Must be
+   * synchronous. `change.method` names the method, if any. Calls of your backend and effects skip it.
    */
   validate?<Author extends DocumentPerformer = any>(
-    change: { paths: string[][] },
+    change: DocumentChange & { paths: string[][] },
     state: StateOf<State>,
     // `Author` is never inferred, so a test that calls `validate` need not pass a `user`.
     performer: Performer & [Author][Author extends unknown ? 0 : never],
     next: StateOf<State>,
-  ): boolean | string | Error | undefined | void
+  ): boolean | string | Error
   /** The app's version. Default 1. */
   version?: number
   /**
-   * Converts the data of an older `version`. A key that nobody has edited is absent. A page also runs
-   * it to convert unsent edits, so it must have no side effects.
+   * Converts the data of an older `version`. A key that nobody has edited is absent. It fails if it
+   * leaves out a stored key that the document still has: return `undefined` for a key to delete it.
+   * A page also runs it to convert unsent edits, so it must have no side effects.
    */
   migrate?(stored: any, fromVersion: number): object
 }
@@ -226,7 +228,7 @@ export interface AttachableStore<State> {
 
 /** What `useShared` reads: a document, or the result of `openHistory`, which ignores edits. */
 export interface SharedSource<State> {
-  /** The state, with this page's unsaved changes. Do not mutate it. */
+  /** The state, with this page's unsaved changes. Do not mutate it. Throws in a method or `validate`. */
   get(): State
   /** Changes one key. The page shows the result at once. Throws `UNSUPPORTED` on a server. */
   set<Key extends keyof State & string>(key: Key, value: Update<State[Key]>): void
@@ -315,6 +317,8 @@ export interface Shared<State, M extends Methods = any>
 /**
  * Opens a document that tabs or devices share. Calls with the same name, room and user share one
  * connection in a page. Elsewhere, a call with a function in `channel` has its own.
+ * A mistake in the options throws `INVALID_OPTIONS`. In a page, most are found when the engine has
+ * loaded, and become an uncaught error and `status().error`.
  * During server rendering, it opens nothing and has only `initial`.
  * A page that the browser prerenders connects when the user opens it. Until then, `ready` and changes wait.
  */

@@ -101,16 +101,18 @@ export interface SharingOptions<Shared> {
    */
   onUnshared?(unshared: Unshared<Shared>): void
   /**
-   * Runs on the leader or judge before an action or change is committed. Return `false`, a message
-   * or an Error to reject it. Any other result accepts it. Must be synchronous.
+   * Runs on the leader or judge before an action or change is committed. Return `true` to accept it,
+   * and `false`, a message or an Error to reject it. Must be synchronous.
    * @param next the state after a change to `sync` paths; `undefined` for an action
+   * @param method the name in `methods` of the method that has returned the action, if any
    */
   validate?(
     action: ValidatedAction,
     state: Shared,
     performer: Performer,
     next: Shared | undefined,
-  ): boolean | string | Error | undefined | void
+    method?: string,
+  ): boolean | string | Error
   /**
    * Creates the undo history of each node: `(node) => createUndo(node, { invert: invertSync })`. It
    * records all changes to `sync` paths.
@@ -119,10 +121,11 @@ export interface SharingOptions<Shared> {
   /** Further methods of the node, for example for shared text. They return shared actions. */
   methods?: Methods
   /**
-   * Converts the shared state of an older `version`. Missing keys get their initial state. A `sync`
-   * path that nobody has written is absent. By default the state is kept as it is.
+   * Converts the shared state of an older `version`. It fails if it leaves out a stored key or
+   * path that is still shared. One that is new or `undefined` gets its initial state. A `sync` path
+   * that nobody has written is absent. By default the state is kept as it is.
    */
-  migrate?(state: any, fromVersion: number): Partial<Shared>
+  migrate?(state: any, fromVersion: number): { [Key in keyof Shared]?: Shared[Key] | undefined }
   /**
    * Allows `load` and `importState` to fill Redux's `shared` slices and Zustand's `keys`. `validate`
    * sees that as the action `@@conflux/import`. In a room, the server needs this option too. Default

@@ -1,4 +1,3 @@
-import { serverOnly } from 'conflux-wasm/methods'
 import { type Authorize, type Server, deleteRoom, revokeAccess } from 'conflux-wasm/server'
 import express, { type ErrorRequestHandler, type Request } from 'express'
 import { z } from 'zod'
@@ -38,7 +37,7 @@ export const authorize: Authorize = async (request: Request, room) => {
   return { sub: userOf(request), name: userOf(request), role, claims: { history: true } }
 }
 
-export const fill = serverOnly((columns: Record<string, Card[]>) => ({ columns }))
+export const fill = (columns: Record<string, Card[]>) => ({ columns })
 
 async function copy(from: string, to: string) {
   const { columns } = (await server.read(from)).state

@@ -12,7 +12,8 @@ import type { initial } from './state'
 const retro = {
   shared: rules,
   methods: { fill },
-  validate: (_change, _state, _performer, next) => Board.safeParse(next).error?.issues[0].message,
+  validate: (_change, _state, _performer, next) =>
+    Board.safeParse(next).error?.issues[0].message ?? true,
   sealKeys: [setting('SEAL_KEY')],
   view: ({ ballots }, { sub }, { unseal }) => (ballots[sub] ? unseal(ballots[sub], sub) : []),
   onOpen({ document }) {

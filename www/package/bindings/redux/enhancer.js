@@ -7,6 +7,7 @@ import { invalid } from '../../common/options.js'
 import { withDerived } from '../../sync/connection/derive.js'
 import { bindStore } from '../../sync/connection/store-binding.js'
 import { readParts, writeParts } from '../../sync/data/parts.js'
+import { checkRulePaths } from '../../sync/data/rule-paths.js'
 import { isEqual } from '../../sync/data/scope.js'
 import { getIn, isPlain, pick } from '../../sync/data/values.js'
 import { watchInjections } from './injections.js'
@@ -288,12 +289,12 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
     if (isMissing) throw invalid(`\`sync\` has \`${name}\`, which is not in the initial state`)
     if (!options.undo && isInReduxUndo(store.getState(), path)) warnOfReduxUndo(name)
   }
+  const initial =
+    preloaded && synced().length > 0 ? (rootReducer(undefined, INIT) ?? {}) : store.getState()
+  checkRulePaths(options, initial, false)
   // The first subscriber, so that an action is sent before any that other subscribers dispatch.
   store.subscribe(flush)
-  if (synced().length > 0)
-    binding.connection.startsWith(
-      read(preloaded ? (rootReducer(undefined, INIT) ?? {}) : store.getState()),
-    )
+  if (synced().length > 0) binding.connection.startsWith(read(initial))
   binding.connection.hasRead('preload', preloaded && read(store.getState()))
   binding.start()
   const checkInjections = watchInjections({

@@ -3,6 +3,7 @@
 import { fail } from '../../common/errors.js'
 import { invalid } from '../../common/options.js'
 import { partsOf, rulesOf } from '../../sync/data/parts.js'
+import { checkRulePaths } from '../../sync/data/rule-paths.js'
 import { META, encode, isPlain } from '../../sync/data/values.js'
 import { nodeOptions } from '../../sync/node/node-options.js'
 import { convertChange } from '../../sync/node/old-patches.js'
@@ -127,8 +128,8 @@ export const split = ({
 }
 
 /** @param {Partial<SharedOptions<any>> & { initialState?: Slices }} options */
-export const sharedOptions = ({ initialState = {}, derive: _, onUnshared: __, ...options }) =>
-  nodeOptions(...split(/** @type {SharedOptions<any>} */ (options)), {
-    defaults: () => initialState,
-    constants: initialState,
-  })
+export const sharedOptions = ({ initialState = {}, derive: _, onUnshared: __, ...options }) => {
+  const [model, rest] = split(/** @type {SharedOptions<any>} */ (options))
+  checkRulePaths(options, initialState, false)
+  return nodeOptions(model, rest, { defaults: () => initialState, constants: initialState })
+}

@@ -7,6 +7,7 @@ import { invalid } from '../../common/options.js'
 import { withDerived } from '../../sync/connection/derive.js'
 import { bindStore } from '../../sync/connection/store-binding.js'
 import { partsOf, readParts, rulesOf, writeParts } from '../../sync/data/parts.js'
+import { checkRulePaths } from '../../sync/data/rule-paths.js'
 import { isEqual } from '../../sync/data/scope.js'
 import { encode, getIn, isPlain, pick } from '../../sync/data/values.js'
 import { convertChange } from '../../sync/node/old-patches.js'
@@ -249,6 +250,7 @@ export const shared =
     if (hasDevtoolsInside) throw invalid('put `devtools` around `shared`')
     // `persist` returns what it has loaded, and keeps the defaults in its own `getInitialState`.
     const initial = api.getInitialState === getInitialState ? state : api.getInitialState()
+    checkRulePaths({ merge, local }, initial, false)
     for (const { name, path, isSynced } of parts) {
       const [parent, key] = [
         isSynced ? getIn(initial, path.slice(0, -1)) : initial,

@@ -1,5 +1,5 @@
 // A stored journal that the core has: the tickets of its performs, and the writing of its records.
-import { encodeArgs, withNulls } from '../../common/args.js'
+import { withNulls } from '../../common/args.js'
 import { toBytes, toText } from '../../common/byte-text.js'
 import { INTERRUPTIONS, fail } from '../../common/errors.js'
 import { removeBackup } from './legacy.js'
@@ -107,12 +107,12 @@ export class LoadedJournal {
    * @param {Conversion} [conversion]
    */
   #migrate(ticket, call, conversion) {
-    const { core, tickets } = this.#host
+    const { core, machine, tickets } = this.#host
     if (!tickets.waits(ticket)) return
     let error = null
     try {
       const migrated = migrateCall(this.#host, call, conversion)
-      if (migrated) return core().amend(ticket, migrated[0], encodeArgs(migrated[1]))
+      if (migrated) return core().amend(ticket, migrated[0], machine.encodeCall(...migrated))
     } catch (/** @type {any} */ thrown) {
       error = thrown
     }

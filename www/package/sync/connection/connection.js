@@ -187,7 +187,6 @@ export class Connection {
     const forFields = {
       flush,
       hasUnsent: () => this.#paths.hasUnsent,
-      warn: this.#host.warn,
       committed: () => this.#committed,
       undo: () => this.#session?.undo,
     }

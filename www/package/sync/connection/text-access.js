@@ -19,7 +19,6 @@ import { baselineAt } from '../merge/text-writer.js'
  * @property {() => boolean} hasUnsent
  * @property {() => Slices | undefined} committed
  * @property {() => { group(options: object): () => void } | undefined} undo
- * @property {(message: string, topic: string) => void} warn
  */
 
 /** @type {(cell: Cell) => Id[]} */
@@ -112,13 +111,6 @@ export class TextAccess {
       // A cell or a row of a grid may not exist yet.
       if (typeof key === 'number' && cell.value?.[key] === undefined) return undefined
       cell = cell.isList ? cell.at(Number(key)) : cell.field(`${key}`)
-    }
-    if (kindOf(cell.scope) !== 'text') {
-      const pattern = keys.map((key) => (typeof key === 'number' ? '*' : key)).join('.')
-      this.#connection.warn(
-        `a field is bound to \`${pattern}\`, where the last writer wins. To merge typing, add \`'${pattern}': { kind: 'text' }\` to \`merge\` and raise \`version\``,
-        `text ${keys[0]}`,
-      )
     }
     const { path } = cell
     const baseline = baselineAt(cell, this.#connection.committed())

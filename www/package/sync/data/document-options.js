@@ -39,5 +39,5 @@ export const FIXED_OPTIONS = ['merge', 'local', 'version', 'validate', 'methods'
 /** The options that a document passes to its node. */
 export const passedOptions = () => ['allowImport', ...NODE_OPTIONS.filter((it) => it !== 'reduce')]
 
-/** The names that a document accepts. It warns of any other. */
+/** The names that a document accepts. It throws for any other. */
 export const knownOptions = () => [...Object.keys(OWN_OPTIONS), ...passedOptions()]

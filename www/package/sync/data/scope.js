@@ -167,7 +167,7 @@ const STORE_JSON =
   'store JSON there, give a Date, Map or Set its kind in `merge`, or name the property in `local`'
 
 /** @type {(scope: Scope, what: string, remedy?: string) => Error} */
-const cannotSync = (scope, what, remedy = STORE_JSON) =>
+export const cannotSync = (scope, what, remedy = STORE_JSON) =>
   fail(
     'NOT_JSON',
     `\`${pathOf(scope).slice(0, 12).join('.')}\` is ${what}, which cannot be synced: ${remedy}`,

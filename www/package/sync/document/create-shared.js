@@ -81,9 +81,16 @@ const onServer = () =>
     'a document has only its initial state outside a page: change it in an event handler or effect, or pass the option `conflux` in Node.js',
   )
 
-/** @type {(options: SharedOptions<any>, loadEngine: LoadEngine) => Shared<any>} */
-export const createHandle = (options, loadEngine) => {
+/**
+ * @param {SharedOptions<any>} options
+ * @param {LoadEngine} loadEngine
+ * @param {(options: SharedOptions<any>) => void} [checkRules] Without it, the engine checks the rules
+ *   when it has loaded.
+ * @returns {Shared<any>}
+ */
+export const createHandle = (options, loadEngine, checkRules) => {
   check(options)
+  checkRules?.(options)
   const isOnServer = !globalThis.document && !options.conflux
   const document = findDocument(options, loadEngine)
   const handle = { options, number: ++handles, isClosed: false }
@@ -111,11 +118,15 @@ export const createHandle = (options, loadEngine) => {
     return document.connection
   }
   const loaded = () => (isOnServer ? Promise.reject(onServer()) : document.loaded())
+  const get = () => {
+    jobs().onRead?.()
+    return document.state
+  }
   /** @type {Shared<any>} */
   const shared = {
     // `__v_skip` keeps Vue from making the handle reactive when the app puts it into a `ref`.
     ...{ __v_skip: true },
-    get: () => document.state,
+    get,
     /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
     set(keyOrChanges, value) {
       if (isOnServer) throw onServer()
@@ -128,9 +139,11 @@ export const createHandle = (options, loadEngine) => {
       if (!isOnServer) document.listeners.add(listener, Reflect.get(callback, TIMING) ?? 'write')
       return () => document.listeners.delete(listener)
     },
-    getProvisionalState: () => document.state,
-    getState: () =>
-      document.firstView?.stored ?? document.connection?.committed() ?? document.initial,
+    getProvisionalState: get,
+    getState() {
+      jobs().onRead?.()
+      return document.firstView?.stored ?? document.connection?.committed() ?? document.initial
+    },
     /** @type {(method: string, ...rest: any[]) => any} */
     perform(method, ...rest) {
       const callback = typeof rest.at(-1) === 'function' && rest.pop()

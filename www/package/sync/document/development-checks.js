@@ -3,10 +3,8 @@
 import { recordsById } from '../data/item-identity.js'
 import { enter, isEqual, isLocal } from '../data/scope.js'
 import { isPlain } from '../data/values.js'
-import { valueChecker } from '../node/document-warnings.js'
 import { MutationFinder } from './mutation-finder.js'
 
-/** @import { Converter } from '../data/converter.js' */
 /** @import { Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Branch } from './mutation-writer.js' */
@@ -33,9 +31,7 @@ const nearestId = ({ path }) => path.map(({ place }) => place.id).find((id) => i
 export class DevelopmentChecks {
   #document
   #scope
-  #converter
   #warn
-  #checkValues
   #mutations = new MutationFinder()
   #isQueued = false
   /** @type {{ branch: Branch, root: Branch }[]} */ #unsavedWrites = []
@@ -45,25 +41,16 @@ export class DevelopmentChecks {
   /**
    * @param {SharedDocument} document
    * @param {Scope} scope
-   * @param {Converter} converter
    * @param {(message: string, topic?: string) => void} warn
    */
-  constructor(document, scope, converter, warn) {
+  constructor(document, scope, warn) {
     this.#document = document
     this.#scope = scope
-    this.#converter = converter
     this.#warn = warn
-    this.#checkValues = valueChecker(warn)
-  }
-
-  /** @param {Slices} doc */
-  checkValues(doc) {
-    this.#checkValues(this.#converter.toJson({ doc }).doc, this.#scope)
   }
 
   /** @type {(before: Slices, after: Slices) => void} */
   edit(before, after) {
-    this.checkValues(after)
     const isOnStartup = globalThis.navigator?.userActivation?.hasBeenActive === false
     const path = this.#reactions > 0 || isOnStartup ? changedPath(before, after, this.#scope) : []
     if (path.length === 0) return

@@ -14,9 +14,9 @@ import { withDefaults } from '../data/defaults.js'
 import { differenceOf } from '../data/difference.js'
 import { FIXED_OPTIONS, passedOptions } from '../data/document-options.js'
 import { getIn, isContainer, pick } from '../data/values.js'
+import { checkDocument } from '../node/document-checks.js'
 import { userOf } from '../node/document-methods.js'
 import { documentModel, storedDefaults } from '../node/document-model.js'
-import { optionWarnings } from '../node/document-warnings.js'
 import { invertSync } from '../node/node-options.js'
 import { DevelopmentChecks } from './development-checks.js'
 import { DocumentLoad } from './document-load.js'
@@ -146,6 +146,7 @@ export class DocumentConnection {
    * }} engine
    */
   constructor(document, { conflux, createUndo, headStart }) {
+    checkDocument(document.options)
     const [model, rules] = documentModel(
       () => document.options,
       () => document.defaults,
@@ -156,12 +157,7 @@ export class DocumentConnection {
     this.#format = formatOf(document.options)
     this.#converter = new Converter(model.parts)
     if (isDevelopment())
-      this.checks = new DevelopmentChecks(
-        document,
-        model.parts[0].scope,
-        this.#converter,
-        this.#warn,
-      )
+      this.checks = new DevelopmentChecks(document, model.parts[0].scope, this.#warn)
     this.#connection = new Connection(
       model,
       {
@@ -362,17 +358,16 @@ export class DocumentConnection {
   }
 
   updateDefaults() {
+    checkDocument(this.#document.options)
     this.#connection.flush()
     this.#readDefinition()
     this.refresh()
   }
 
   #readDefinition() {
-    const { options, defaults, state } = this.#document
-    for (const message of optionWarnings(options)) this.#warnOnce(message)
+    const { defaults } = this.#document
     const { model } = this.#connection
     model.defaults = storedDefaults(model, defaults, this.#converter)
-    this.checks?.checkValues(state)
     this.checks?.findMutations()
   }
 

@@ -6,6 +6,7 @@ import { fail } from '../../common/errors.js'
 import { hostOf } from '../../common/host-of.js'
 import { claimsOf } from '../../common/login.js'
 import { checkFunction, describe, invalid } from '../../common/options.js'
+import { isServer } from '../../common/roles.js'
 import { CHANGE, inAppTerms } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
@@ -20,7 +21,9 @@ import { Editor } from '../merge/operations.js'
 import { joinRuns, splitRuns } from '../merge/runs.js'
 import { editOfCurrent, setsText } from '../merge/text-edits.js'
 import { repairRoot } from './judge.js'
+import { UNDECLARED, hasMark } from './marks.js'
 import { MethodConverter } from './method-converter.js'
+import { withReads, withoutStaleReads } from './stale-reads.js'
 
 /** @import { AnyNode, Callback, Judge } from '../../api/context.js' */
 /** @import { Admission } from '../../common/channel.js' */
@@ -83,22 +86,26 @@ const complete = ({ defaults = [] }, state) =>
 
 /**
  * A method's `this`: its node, with the app's state and the user.
- * @type {(node: Judge, model: Model, converter: MethodConverter, provisional: Slices) => Judge}
+ * @type {(node: Judge, converter: MethodConverter, provisional: Slices) => Judge}
  */
-const thisFor = (node, model, converter, provisional) => {
+const thisFor = (node, converter, provisional) => {
   converter.startCall()
   /** @param {Slices} state */
   const read = ({ doc }) => converter.fromJson(Object.freeze({ ...doc }))
   const members = {
     // A page that has not connected yet knows no claims.
     performer: withUser(node.performer, node.optimistic ? userOf(node) : null),
-    getState: () => read(complete(model, repairRoot(model, node.getState())[0])),
+    // The committed state lacks the calls just before this one, so a result that is based on it
+    // would erase them.
+    getState: () => read(provisional),
     getProvisionalState: () => read(provisional),
   }
   return new Proxy(node, {
     get(_, name) {
       const member = Reflect.get(name in members ? members : node, name)
-      return typeof member === 'function' ? member.bind(node) : member
+      if (typeof member !== 'function') return member
+      // `broadcast` and `perform` run the page's listeners.
+      return (/** @type {unknown[]} */ ...args) => withReads(() => member.apply(node, args))
     },
   })
 }
@@ -159,14 +166,14 @@ const judgeMethod = (node, model, converter, name, run) => {
   if (node.optimistic)
     model.onPredict?.((doc) => {
       const json = toShared(converter.toJson(doc), model.parts[0].scope)
-      const changes = run(thisFor(node, model, converter, frozen({ doc: json })))
+      const changes = run(thisFor(node, converter, frozen({ doc: json })))
       // The page shows the result, so it must not have getters whose values last for one call.
       if (!isPlain(changes)) return undefined
       return new Converter(model.parts).fromJson({ doc: converter.toJson(changes) }).doc
     })
   const [stored, repair] = repairRoot(model, node.getProvisionalState())
   const state = complete(model, stored)
-  const result = run(thisFor(node, model, converter, state))
+  const result = run(thisFor(node, converter, state))
   // The node reports an Error and a Promise itself.
   if (result === undefined || result === null || result instanceof Error) return result
   if (result instanceof Promise) return result
@@ -186,6 +193,25 @@ const judgeMethod = (node, model, converter, name, run) => {
     label: name,
     method: name,
     edits: [...repair, ...first, ...joinRuns(edits)],
+  }
+}
+
+/** @param {string} name */
+const forbidden = (name) =>
+  fail(
+    'FORBIDDEN',
+    `only the server can call \`${name}\`, because the document does not declare it`,
+  )
+
+/**
+ * Wraps a method that only the server's options have.
+ * @type {(name: string, method: Callback) => Callback}
+ */
+export const undeclared = (name, method) => {
+  checkFunction(`methods.${name}`, method)
+  /** @this {Judge} */
+  return function (...args) {
+    return isServer(this) ? method.apply(this, args) : forbidden(name)
   }
 }
 
@@ -210,7 +236,11 @@ export const nodeMethods = (model, current) => {
      */
     return function (...args) {
       const latest = current()?.[name] ?? method
-      return judgeMethod(this, model, converter, name, (self) => latest.apply(self, args))
+      // In a memory room, the judge's document has the server's methods too.
+      if (hasMark(this, UNDECLARED) && this.status().access === 'judge') return forbidden(`${name}`)
+      return judgeMethod(this, model, converter, name, (self) =>
+        withoutStaleReads(() => latest.apply(self, args)),
+      )
     }
   })
 }
@@ -220,6 +250,7 @@ export const nodeMethods = (model, current) => {
  * @type {(model: Model, keys: () => readonly string[]) => NonNullable<Model['guard']>}
  */
 export const guardKeys = (model, keys) => ({
+  keys,
   admit(change) {
     if (!Array.isArray(change.defaults)) return change
     /** @param {any} entry */

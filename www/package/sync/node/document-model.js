@@ -7,30 +7,17 @@ import { Converter } from '../data/converter.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 import { documentParts } from '../data/document-parts.js'
 import { toShared } from '../data/scope.js'
-import { getIn, isPlain, own, setIn } from '../data/values.js'
-import { guardKeys, nodeMethods, withUser } from './document-methods.js'
-import { optionWarnings } from './document-warnings.js'
+import { getIn, isPlain, map, setIn } from '../data/values.js'
+import { checkDocument, methodsOnlyOf } from './document-checks.js'
+import { guardKeys, nodeMethods, undeclared, withUser } from './document-methods.js'
+import { keepingKeys } from './kept-keys.js'
 import { nodeOptions } from './node-options.js'
+import { withoutStaleReads } from './stale-reads.js'
 
 /** @import { DocumentRules } from '../../types/shared.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Model, StoreOptions } from './node-options.js' */
-
-/**
- * Returns the option `methodsOnly`. Throws for a nested path such as `cards.votes`, which would
- * protect nothing: the guard checks only top-level keys.
- * @type {(rules: DocumentRules<any>) => readonly string[]}
- */
-const methodsOnlyOf = ({ methodsOnly = [], initial }) => {
-  /** @param {unknown} key */
-  const isKey = (key) =>
-    typeof key === 'string' && (!/[.*[]/.test(key) || own(initial, key) !== undefined)
-  if (Array.isArray(methodsOnly) && methodsOnly.every(isKey)) return methodsOnly
-  throw invalid(
-    `\`methodsOnly\` must be a list of top-level keys, such as ['votes'], and is ${JSON.stringify(methodsOnly)}`,
-  )
-}
 
 /**
  * A document's defaults as they are stored. Throws `NOT_JSON`.
@@ -42,6 +29,17 @@ export const storedDefaults = ({ parts }, defaults, converter = new Converter(pa
     const json = getIn(toShared(doc, parts[0].scope), path)
     return json === undefined ? [] : { path: ['doc', ...path], value: json }
   })
+
+/**
+ * The top-level keys that a document is known to have. `defaults` adds the attached stores. Its other
+ * entries may be left from before a hot reload.
+ * @type {(rules: DocumentRules<any>, defaults: Defaults) => string[]}
+ */
+const keysOf = ({ initial = {}, merge = {} }, defaults) => [
+  ...Object.keys(initial),
+  ...Object.keys(merge).map((path) => path.split('.')[0]),
+  ...defaults.filter(({ path }) => path.length > 1).map(({ path }) => path[0]),
+]
 
 /**
  * @param {() => DocumentRules<any>} rules Called on each use, so that hot reloading can replace the
@@ -62,7 +60,6 @@ export const documentModel = (rules, defaults) => {
     defaults: [],
     root: { name: 'doc', read: (doc) => withDefaults(isPlain(doc) ? doc : {}, defaults()) },
   }
-  methodsOnlyOf(rules())
   model.guard = guardKeys(model, () => methodsOnlyOf(rules()))
   return [
     model,
@@ -70,18 +67,19 @@ export const documentModel = (rules, defaults) => {
       methods: nodeMethods(model, () => rules().methods),
       validate:
         validate &&
-        (({ paths, ...rest }, state, performer, next) => {
-          const change = { ...rest, paths: paths?.map((path) => path.slice(1)) ?? [] }
-          const verdict = rules().validate?.(change, state, withUser(performer), next)
+        (({ paths, ...rest }, state, performer, next, method) => {
+          const inDocument = paths?.map((path) => path.slice(1)) ?? []
+          const change = { ...rest, paths: inDocument, ...(method !== undefined && { method }) }
+          const latest = rules().validate ?? validate
+          const verdict = withoutStaleReads(() => latest(change, state, withUser(performer), next))
           return verdict === false ? 'the change was rejected' : verdict
         }),
       migrate:
         migrate &&
         (({ doc }, from) => {
-          const stored = isPlain(doc) ? doc : {}
-          const migrated = rules().migrate?.(stored, from) ?? stored
-          if (isPlain(migrated)) return { doc: migrated }
-          throw new Error(`it must return a plain object, and returned ${describe(migrated)}`)
+          const paths = keysOf(rules(), defaults()).map((key) => [key])
+          const run = keepingKeys(rules().migrate ?? migrate, paths)
+          return { doc: run(isPlain(doc) ? doc : {}, from) }
         }),
     },
   ]
@@ -89,10 +87,11 @@ export const documentModel = (rules, defaults) => {
 
 /**
  * Replaces a server's option `shared` with the methods and the reducer that it stands for. The
- * server's own methods are added, and replace those of the same name.
- * @type {<Options>(options: Options, warn?: (message: string) => void) => Options}
+ * server's own methods are added, and replace those of the same name. Pages can call only the
+ * methods that the document declares.
+ * @type {<Options>(options: Options) => Options}
  */
-export const expandShared = (options, warn) => {
+export const expandShared = (options) => {
   const { shared: given, ...rest } = /** @type {Slices} */ (options ?? {})
   if (given === undefined) return options
   const shared = internalsOf(given)?.options ?? given
@@ -108,9 +107,11 @@ export const expandShared = (options, warn) => {
   )
   if (twice) throw invalid(`\`${twice}\` is both in \`shared\` and beside it: keep one`)
   const { validate = shared.validate, migrate = shared.migrate } = rest
-  if (warn) for (const text of optionWarnings({ ...shared, validate, migrate })) warn(text)
+  checkDocument({ ...shared, validate, migrate })
   const { initial = {}, version, maxActionBytes } = shared
-  const methods = { ...shared.methods, ...rest.methods }
+  const methods = map({ ...shared.methods, ...rest.methods }, (method, name) =>
+    Object.hasOwn(shared.methods ?? {}, name) ? method : undeclared(`${name}`, method),
+  )
   const [model, rules] = documentModel(
     () => ({ ...shared, methods, validate, migrate }),
     () => defaultsOf(initial),

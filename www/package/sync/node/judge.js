@@ -1,19 +1,24 @@
-// The `dispatch` method of a store's node. A page can send anything, so the judge checks each
-// action and change again.
+// The methods of a store's node. A page can send anything, so the judge checks each action and
+// change again.
 import { fail } from '../../common/errors.js'
 import { hostOf } from '../../common/host-of.js'
-import { CHANGE } from '../data/change.js'
-import { IMPORT, META, clone, decode, isPlain, pick, setIn } from '../data/values.js'
+import { checkFunction, isMissing } from '../../common/options.js'
+import { CHANGE, inAppTerms } from '../data/change.js'
+import { IMPORT, META, decode, isPlain, map, pick, setIn } from '../data/values.js'
 import { judgeEdits } from '../merge/merge-judge.js'
 import { applyEdits } from '../merge/merge-state.js'
-import { applyChange, checkChange, pathsBetween } from '../patches/patch-change.js'
+import { applyChange, checkChange } from '../patches/patch-change.js'
+import { missingRule } from './marks.js'
+import { checkWritten } from './mergeable.js'
 import { RealInverses } from './real-inverses.js'
+import { createValidation, isTrusted } from './validation.js'
 
-/** @import { AnyNode, Judge } from '../../api/context.js' */
+/** @import { AnyNode, Callback, Judge } from '../../api/context.js' */
 /** @import { SharingOptions } from '../../types/stores.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { MergeWriter } from '../merge/merge-writer.js' */
 /** @import { Edit } from '../merge/operations.js' */
+/** @import { Enforced } from './marks.js' */
 /** @import { Model } from './node-options.js' */
 /**
  * @typedef {{ change: Action, names: string[], after: () => Slices }} Judged What to commit, the
@@ -30,20 +35,6 @@ export const provisionalOf = (node) => {
   const host = hostOf(node)
   if (host) return host.provisional()
   return Reflect.get(node, Symbol.for('conflux.provisional')) ?? node.getProvisionalState()
-}
-
-/**
- * Converts the result of `validate` into the value that the method returns to reject the action.
- * Returns `false` if `validate` has accepted the action.
- * @type {(verdict: any, name: string) => unknown}
- */
-const refusal = (verdict, name) => {
-  // The node reports an Error and a Promise itself.
-  if (verdict instanceof Error || verdict?.then) return verdict
-  return (
-    (verdict === false || typeof verdict === 'string') &&
-    fail('REJECTED', verdict || `${name} was rejected`)
-  )
 }
 
 const notAnObject = () => fail('REJECTED', 'a change must leave the document an object')
@@ -87,14 +78,19 @@ const judgeLoad = ({ parts, root }, action, state) => {
 }
 
 /**
+ * Returns `dispatch` and the app's own methods, with their checks.
  * @param {Model} model
- * @param {Pick<SharingOptions<Slices>, 'validate' | 'allowImport'> & {
+ * @param {Pick<SharingOptions<Slices>, 'validate' | 'allowImport' | 'methods'> & {
+ *   enforced: () => Enforced,
  *   hasMigrate: boolean,
  *   plain: (state: Slices) => Slices,
  *   predict?: MergeWriter['predict'],
  * }} options
  */
-export const createJudge = (model, { validate, allowImport, hasMigrate, plain, predict }) => {
+export const createJudge = (model, options) => {
+  const { validate, allowImport, methods = {}, enforced, hasMigrate, plain, predict } = options
+  const validation = validate && createValidation(validate, plain)
+
   /** @type {(node: Judge, encoded: Action) => unknown} */
   const judgeAction = (node, encoded) => {
     const action = decode(encoded) ?? {}
@@ -106,13 +102,7 @@ export const createJudge = (model, { validate, allowImport, hasMigrate, plain, p
           ? 'loading shared slices or keys needs `allowImport: true`'
           : `${action.type} is not shared`,
       )
-    const verdict =
-      validate &&
-      !node.optimistic &&
-      refusal(
-        validate(clone(action), plain(node.getProvisionalState()), node.performer, undefined),
-        action.type,
-      )
+    const verdict = !node.optimistic && validation?.ofAction(node, action)
     if (verdict || !isImport) return verdict || encoded
     const { unused } = provisionalOf(node)[META]
     const keys = model.keys.filter((key) => key in encoded.payload && unused.includes(key))
@@ -140,35 +130,73 @@ export const createJudge = (model, { validate, allowImport, hasMigrate, plain, p
   /** @type {(node: Judge, action: Action) => unknown} */
   const judgeChange = (node, action) => {
     checkConverted(action, hasMigrate)
-    const validates = validate && !node.optimistic
+    const validates = validation && !node.optimistic
     const current = validates ? node.getProvisionalState() : provisionalOf(node)
     const [state, repair] = repairRoot(model, current)
     const judged = action.isLoad
       ? judgeLoad(model, action, state)
       : judgeMerge(node, model.guard?.admit(action) ?? action, state, repair)
     if (judged) model.guard?.check(state, judged.after)
-    if (!judged || !validates) return judged?.change
+    if (!judged || node.optimistic) return judged?.change
 
     const { change, names } = judged
-    const { unused } = state[META]
-    const stillUnused = unused.filter(/** @param {string} name */ (name) => !names.includes(name))
-    const after = setIn(judged.after(), [META, 'unused'], action.isLoad ? stillUnused : unused)
-    const summary = { type: CHANGE, label: change.label, paths: pathsBetween(names, state, after) }
-    const verdict = validate(summary, plain(state), node.performer, plain(after))
-    return refusal(verdict, change.label) || change
+    const afterAll = () => {
+      const { unused } = state[META]
+      const stillUnused = unused.filter(/** @param {string} it */ (it) => !names.includes(it))
+      return setIn(judged.after(), [META, 'unused'], action.isLoad ? stillUnused : unused)
+    }
+    // `validate` goes first, because its messages are worded for users.
+    const refusal = validation?.ofChange(node, {
+      label: change.label,
+      names,
+      state,
+      after: afterAll(),
+    })
+    if (!refusal) checkWritten(change, model.parts, judged.after)
+    return refusal ?? change
+  }
+
+  /** @type {(node: Judge, method: string, result: any) => unknown} */
+  const judgeResult = (node, method, result) => {
+    // The node reports an Error and a Promise itself.
+    const isAction = !isMissing(result) && !(result instanceof Error || result instanceof Promise)
+    if (!isAction || node.optimistic) return result
+    const validates = validation && !isTrusted(node)
+    if (result.type !== CHANGE || !result.edits)
+      return (validates && validation.ofAction(node, decode(result), method)) || result
+    const state = validates ? node.getProvisionalState() : provisionalOf(node)
+    /** @type {Slices | undefined} */
+    let next
+    const after = () => (next ??= applyEdits(state, result.edits))
+    const names = model.parts.filter(({ isSynced }) => isSynced).map(({ name }) => name)
+    const refusal =
+      validates &&
+      validation.ofChange(node, { label: method, names, state, after: after() }, method)
+    if (!refusal) inAppTerms(() => checkWritten(result, model.parts, after))
+    return refusal || result
   }
 
   const inverses = new RealInverses()
-  /**
-   * @this {Judge}
-   * @param {Action} action
-   */
-  return function dispatch(action) {
-    if (action?.type !== CHANGE) return judgeAction(this, action)
+  /** @type {(node: Judge, action: Action) => unknown} */
+  const dispatch = (node, action) => {
+    if (action?.type !== CHANGE) return judgeAction(node, action)
     if (!model.merge)
       return fail('REJECTED', `${action.label} changes a path that is not in \`sync\``)
-    if (this.optimistic) return judgeChange(this, action)
-    const where = { room: this.room, state: provisionalOf(this) }
-    return inverses.judge(action, where, (change) => judgeChange(this, change))
+    if (node.optimistic) return judgeChange(node, action)
+    const where = { room: node.room, state: provisionalOf(node) }
+    return inverses.judge(action, where, (change) => judgeChange(node, change))
   }
+
+  /** @type {(judge: (node: Judge, ...args: any[]) => unknown) => Callback} */
+  const toMethod = (judge) =>
+    /** @this {Judge} */
+    function (...args) {
+      return missingRule(this, enforced()) ?? judge(this, ...args)
+    }
+  /** @type {(method: Callback, name: string) => Callback} */
+  const checked = (method, name) => {
+    checkFunction(`methods.${name}`, method)
+    return toMethod((node, ...args) => judgeResult(node, name, method.apply(node, args)))
+  }
+  return { ...map({ ...methods }, checked), dispatch: toMethod(dispatch) }
 }

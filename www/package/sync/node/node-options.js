@@ -10,6 +10,7 @@
 //   shared. They are reduced if a later version shares the slice again.
 import { withTraits } from '../../common/builtin.js'
 import { withoutCopy } from '../../common/listeners.js'
+import { checkFunction } from '../../common/options.js'
 import { CHANGE, UNDO, jsonBytes } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { readParts, writeParts } from '../data/parts.js'
@@ -23,6 +24,8 @@ import { TextUndo } from '../merge/text-undo.js'
 import { withoutNeighbors } from '../merge/undo-places.js'
 import { applyChange } from '../patches/patch-change.js'
 import { createJudge } from './judge.js'
+import { keepingKeys } from './kept-keys.js'
+import { EFFECT, UNDECLARED, namesOf, toMarks } from './marks.js'
 
 /** @import { Inverter } from '../../common/builtin.js' */
 /** @import { Options } from '../../types/index.js' */
@@ -60,6 +63,7 @@ import { createJudge } from './judge.js'
  * @property {(runOn: (state: Slices) => unknown) => void} [onPredict] Called when a page predicts a
  *   document's method. `runOn` runs that call on another state, in the app's form.
  * @property {{
+ *   keys(): readonly string[],
  *   admit(change: Action): Action,
  *   check(state: Slices, after: () => Slices): void,
  * }} [guard] Enforces `methodsOnly`. For the guarded keys, `admit` replaces the defaults in a
@@ -146,6 +150,8 @@ export const invertSync = /* @__PURE__ */ withTraits(/* @__PURE__ */ withoutCopy
  * @returns {Options<any, any>}
  */
 export const nodeOptions = (model, { validate, allowImport, migrate, ...options }, page) => {
+  for (const [name, value] of Object.entries({ validate, migrate }))
+    if (value !== undefined) checkFunction(name, value)
   // The store shows `model.initial`, where the app could mutate it.
   const initial = clone(model.initial)
   const { root } = model
@@ -222,22 +228,30 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       [META]: meta,
     })
   }
-  const dispatch = createJudge(model, {
+  const enforced = () => ({ validates: Boolean(validate), methodsOnly: model.guard?.keys() ?? [] })
+  const methods = createJudge(model, {
     validate,
     allowImport,
+    methods: options.methods,
+    enforced,
     hasMigrate: Boolean(migrate),
     plain,
     predict: page.predict,
   })
+  if (model.merge && !validate) withTraits(methods.dispatch, { isOwn: hasEdits })
+  /**
+   * `migrate`, which must account for the synced paths, and for these slices.
+   * @param {string[]} slices
+   */
+  const migrateKeeping = (slices) =>
+    migrate &&
+    keepingKeys(migrate, [...slices.map((key) => [key]), ...synced.map(({ path }) => path)])
   /** @type {(state: Slices, action: any) => Slices} */
   const reduce = (state, action) =>
     action ? apply(state, action) : complete(root ? { [root.name]: {} } : {})
   return {
     ...options,
-    methods: {
-      ...options.methods,
-      dispatch: withTraits(dispatch, model.merge && !validate ? { isOwn: hasEdits } : {}),
-    },
+    methods,
     reduce: withTraits(reduce, {
       isOwn: hasEdits,
       isImmutable: Boolean(model.merge) && keys.length === 0,
@@ -251,13 +265,22 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       // `migrate` may mutate its argument, and `adopt` needs the old state intact to match list
       // items with their keys.
       const given = migrate && state[META]?.merge ? clone(slices) : slices
-      return complete(setIn(migrate?.(given, from) ?? given, [META], undefined), state)
+      const written = keys.filter((key) => !state[META]?.unused?.includes(key))
+      const migrated = migrateKeeping(written)?.(given, from) ?? given
+      return complete(setIn(migrated, [META], undefined), state)
     },
     [Symbol.for('conflux.hooks')]: {
       flush: page.flush,
       ready: page.ready,
       texts: page.texts,
-      migrateChanges: migrate && page.changeMigrator?.(model, migrate, apply),
+      migrateChanges: migrate && page.changeMigrator?.(model, migrateKeeping([]), apply),
+      /** @type {(method: string, isEffect?: boolean) => string} */
+      marks: (method, isEffect) =>
+        toMarks([
+          ...namesOf(enforced()),
+          isEffect && EFFECT,
+          options.channel?.name === 'memory' && !Object.hasOwn(methods, method) && UNDECLARED,
+        ]),
       plain,
       isDocument: Boolean(root),
       /** @param {Slices} state */

@@ -3,7 +3,7 @@
 import { patternsOf, scopeAt } from '../data/scope.js'
 import { isProduction } from '../../common/development.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
-import { badArgument } from '../../common/options.js'
+import { badArgument, invalid } from '../../common/options.js'
 import { followNode, internalsOf, isShared, nodeOf, subscribeTo } from '../../common/source.js'
 import { carryOver } from '../../addons/text/align.js'
 import { runsFrom } from '../../addons/text/ranges.js'
@@ -47,6 +47,33 @@ export class StoreText {
       throw badArgument('bindText', 'a function that stores the new text', set)
     this.#store = store
     this.#set = set
+    this.#requireRule(this.#path.map((step) => step ?? '*'))
+  }
+
+  /**
+   * Throws if the text is shared without the kind `text`, where one user's typing would erase
+   * another's. A store has no rules until it connects, so each edit asks again.
+   * @param {Id[]} ids
+   */
+  #requireRule(ids) {
+    const options = internalsOf(this.#store)?.options
+    const { merge = {}, local = [] } = options ?? { merge: this.#engine?.rules }
+    /** @param {{ path: string[] }} pattern */
+    const covers = ({ path }) =>
+      path.length <= ids.length &&
+      path.every((key, i) => key === '*' || ids[i] === '*' || key === `${ids[i]}`)
+    const isSent = options
+      ? !(Array.isArray(local) ? local : Object.keys(local)).some((it) =>
+          covers({ path: it.split('.') }),
+        )
+      : this.#engine?.isSynced(ids)
+    const hasRule = patternsOf(merge).some(
+      (rule) => rule.value?.kind === 'text' && rule.path.length === ids.length && covers(rule),
+    )
+    if (isSent && !hasRule)
+      throw invalid(
+        `a field is bound to \`${ids.join('.')}\`, which needs the rule \`{ kind: 'text' }\` in \`merge\`: add it with a \`*\` for each id, and raise \`version\``,
+      )
   }
 
   /** Zustand has `node` and `undo` under `conflux`. */
@@ -146,6 +173,7 @@ export class StoreText {
   edit(replacement, shown, baseline) {
     const found = this.#locate()
     if (!found && !this.#set) return this.#refuse()
+    if (found) this.#requireRule(found.ids)
     const { shared, text: from } = this.#refresh(found)
     // During an IME composition, the field does not show the edits of others, so the replacement
     // must be mapped onto the current text.

@@ -21,16 +21,12 @@ export type Board = z.infer<typeof Board>
 
 const initial: Board = { todos: [] }
 
-// A user can send any edit and any arguments, and a wrong value could crash everybody's page.
-function errorIn(board: Board) {
-  const issue = Board.safeParse(board).error?.issues[0]
-  return issue && new Error(issue.message)
-}
-
 export const rules = {
   initial,
-  // Checks each edit, but not the result of a method.
-  validate: (change, state, performer, next) => errorIn(next),
+  // A user can send any edit and any arguments, and a wrong value could crash everybody's page.
+  // Only `true` accepts a change.
+  validate: (change, state, performer, next) =>
+    Board.safeParse(next).error?.issues[0]?.message ?? true,
   // Pages edit the document directly, and their changes merge. Use a method when you need a rule.
   // Methods run one at a time, and return the keys that change or an Error.
   // To forbid direct edits of a key, list it in the option `methodsOnly`.
@@ -39,8 +35,7 @@ export const rules = {
       const { todos } = this.getProvisionalState()
       if (todos.some((todo) => todo.text === text))
         return new Error(`"${text}" is already on the list.`)
-      const next = { todos: [...todos, { id, text, done: false, author: this.performer.user }] }
-      return errorIn(next) ?? next
+      return { todos: [...todos, { id, text, done: false, author: this.performer.user }] }
     },
   },
 } satisfies DocumentRules<Board>
