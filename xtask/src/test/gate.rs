@@ -52,6 +52,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/documents.test.mjs",
     "tests/node/document-migrations.test.mjs",
     "tests/node/document-methods.test.mjs",
+    "tests/node/closed-rules.test.mjs",
     "tests/node/document-unsaved.test.mjs",
     "tests/node/document-forms.test.mjs",
     "tests/node/grids.test.mjs",

@@ -1,0 +1,42 @@
+// A page tells its judge which rules it expects. The previous release neither sends nor reads that.
+import assert from 'node:assert/strict'
+import path from 'node:path'
+import { it } from 'node:test'
+import { pathToFileURL } from 'node:url'
+import WebSocket from 'ws'
+import { imported, packageDir, startRelay } from '../node/support.mjs'
+import { previous } from './previous.mjs'
+
+const current = { name: 'current', packageDir, conflux: imported }
+const rules = {
+  initial: { title: '', calls: [] },
+  methodsOnly: ['calls'],
+  methods: { call: (...args) => ({ calls: [args] }) },
+  validate: (_change, _state, _performer, next) => next.title !== 'bad' || 'Not that title',
+}
+
+for (const builds of [
+  [previous, current],
+  [current, previous],
+])
+  it(`the ${builds[0].name} release judges a page with rules of the other`, async (t) => {
+    const relay = await startRelay({ args: ['--memory'] })
+    const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, WebSocket }
+    const [pages, rejected] = [[], []]
+    t.after(() => Promise.all(pages.map((it) => it.close())).then(() => relay.stop()))
+    const onRejected = ({ message }) => rejected.push(message)
+    for (const { packageDir, conflux } of builds) {
+      const { createShared } = await import(pathToFileURL(path.join(packageDir, 'sharednode.js')))
+      pages.push(createShared({ ...rules, conflux, room: 'rules', channel, onRejected }))
+      await pages.at(-1).ready()
+    }
+    const [judge, page] = pages
+    assert.equal(judge.node.status().role, 'judge')
+    page.set('title', 'Plan')
+    await page.perform('call', ['a', undefined])
+    page.set('title', 'bad')
+    await page.settled()
+    await judge.node.read()
+    const state = { title: 'Plan', calls: [['a', null]] }
+    assert.deepEqual([judge.get(), page.get(), rejected], [state, state, ['Not that title']])
+  })
