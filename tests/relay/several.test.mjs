@@ -122,7 +122,7 @@ it('relays that share a database', { skip: needs('postgres', 'openssl') }, async
     'gather the nodes of a fixed cluster on one relay, and report the wrong one',
     { skip: needs('nginx') },
     async (t, start) => {
-      const [relays, port] = [[await start(''), await start('')], await freePort()]
+      const [relays, port] = [[await start(), await start()], await freePort()]
       await nginx(
         t,
         `
