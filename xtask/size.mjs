@@ -27,7 +27,7 @@ const documentPage = (entry) => `export { createShared } from './shared.js'
  * @type {{ name: string, limit: number, code?: string }[]}
  */
 const LIMITS = [
-  { name: 'the main entry with its .wasm', limit: 235_000 },
+  { name: 'the main entry with its .wasm', limit: 236_000 },
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: a document before its first paint`,
     limit: MUTABLE.includes(entry) ? 15_750 : FIRST_PAINT,
@@ -53,11 +53,11 @@ const LIMITS = [
       export { injectDocument, sharedSignal, sharedStatus } from './angular.js'`,
   },
   { name: 'undo', limit: 3_000, code: "export * from './undo.js'" },
-  { name: 'text', limit: 14_500, code: "export * from './text.js'" },
+  { name: 'text', limit: 15_000, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 59_000, code: `export { ${ENHANCER} } from './redux.js'` },
-  { name: 'zustand', limit: 55_750, code: "export { shared } from './zustand.js'" },
+  { name: 'redux: the enhancer', limit: 59_500, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'zustand', limit: 56_250, code: "export { shared } from './zustand.js'" },
 ]
 
 /** @param {import('esbuild').BuildOptions} options */

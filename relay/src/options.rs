@@ -397,8 +397,8 @@ pub(crate) struct Limits {
     #[arg(long, value_name = "COUNT", default_value_t = 1000)]
     #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_guests: usize,
-    /// Maximum stored size of a room: its recent actions and two snapshots. A larger room stops
-    /// until you raise the limit.
+    /// Maximum stored size of a room: its recent actions and two snapshots. Judges limit a room's
+    /// state to a quarter of this.
     #[arg(long, value_name = "BYTES", default_value_t = 1 << 30)]
     #[arg(value_parser = units::bytes::<u64, 1>)]
     pub(crate) max_room: u64,

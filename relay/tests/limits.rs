@@ -32,21 +32,16 @@ async fn only_so_many_rooms_are_in_use() {
 }
 
 #[tokio::test]
-async fn a_room_that_is_too_large_stops_and_others_go_on() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let data = folder.path().to_str().expect("text");
-    let relay = Relay::start(&["--data", data, "--max-room", "2000"]);
+async fn a_room_whose_judge_ignores_its_size_stops_and_can_be_opened_again() {
+    let relay = Relay::start(&["--memory", "--max-room", "1000"]);
     let mut judge = Guest::judge(&relay, "large", "a").await;
     judge.append(&["x".repeat(1_000).as_str()]).await;
     judge.propose(&["x".repeat(1_000).as_str()]).await;
     let (code, reason) = judge.closed().await;
     assert!(code == 4500 && reason.contains("--max-room"), "{code} {reason}");
-    let (code, _) = Guest::connect(&relay, "large", "a").await.closed().await;
-    assert_eq!(code, 4500);
     Guest::judge(&relay, "small", "a").await.append(&["one"]).await;
-    drop(relay);
-    let relay = Relay::start(&["--data", data, "--max-room", "3000"]);
     Guest::join(&relay, "large", "b").await.until(|it| it.entries.len() == 2).await;
+    Guest::judge(&relay, "large", "c").await.append(&["a deletion"]).await;
 }
 
 #[tokio::test]

@@ -64,6 +64,11 @@ impl Client {
         self.forbidden = forbidden;
     }
 
+    /// The user was removed from the room, so no verdict can arrive. The pending performs fail.
+    pub fn handle_revoked(&mut self) {
+        self.fail_performs(self.sessions.len() - 1, &Failure::revoked());
+    }
+
     /// The node stops, so this client has no leader for now. What the node refused, the next one may
     /// accept.
     pub fn leave_node(&mut self) {

@@ -72,6 +72,8 @@ pub(super) enum Action {
     Store,
     /// Ask the guest to save the room's state, if it judges.
     RequestSave,
+    /// Tell the guest, if it judges, that this one has lost its access.
+    Revoke(NodeId),
     /// Give the guest a message of its relay.
     Relay(FromRelay),
     /// The others can hear from now on what the own node says about itself.

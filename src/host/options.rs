@@ -81,6 +81,13 @@ pub fn parse(value: &Value) -> Result<Options, Failure> {
         }
         other => return Err(wanted("offline", "true, or the name of the user", other)),
     }
+    // The shell enforces it.
+    number(options, "maxStateBytes", 1.0, (1.0, f64::from(1 << 30)))?;
+    if !is_room && *get(options, "maxStateBytes") != Value::Nothing {
+        return Err(invalid(
+            "`maxStateBytes` is for rooms: remove it, or connect to a room".into(),
+        ));
+    }
     Ok(Options { settings, room, optimistic })
 }
 

@@ -137,6 +137,7 @@ impl RoomCluster {
                 Vec::from_iter(is_new.then_some(Action::Report(Notice::Error(failure))))
             }
             Note::SaveRequested => vec![Action::RequestSave],
+            Note::Revoked(guest) => vec![Action::Revoke(guest)],
         }
     }
 

@@ -74,6 +74,11 @@ impl CoreNode {
         self.0.amend(ticket as u64, (!args.is_empty()).then(|| (method, args.into())));
     }
 
+    /// See [`crate::client::Client::handle_revoked`].
+    pub fn revoked(&self) {
+        self.0.with_client(|client, _| client.handle_revoked());
+    }
+
     /// The arguments of [`crate::client::Client::replaceable`], in JSON.
     pub fn replaceable(&self, key: u32) -> JsValue {
         self.0.core().client().replaceable(key).map_or(JsValue::NULL, |it| it.args.text().into())
@@ -241,6 +246,12 @@ impl CoreNode {
     #[wasm_bindgen(js_name = acceptedBytes)]
     pub fn accepted_bytes(&self) -> usize {
         self.0.accepted_bytes()
+    }
+
+    /// See [`crate::store::Store::first_bytes`].
+    #[wasm_bindgen(js_name = firstBytes)]
+    pub fn first_bytes(&self) -> Option<f64> {
+        Some(self.0.core().own()?.store().first_bytes()? as f64)
     }
 
     /// The committed state.

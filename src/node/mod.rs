@@ -182,6 +182,7 @@ impl<S: Clone + PartialEq> Node<S> {
                 }
             }
             Input::SaveRequested => self.store.request_save(),
+            Input::Revoked(guest) => self.store.handle_revoked(guest),
             Input::ApproveReplay { has_copy } => self.store.approve_replay(has_copy),
             Input::Visible(visible) => {
                 self.visible = visible;

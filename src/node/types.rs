@@ -54,6 +54,8 @@ pub enum Input<S> {
     SnapshotWanted,
     /// Somebody waits for a room's saved state. See [`store::Store::request_save`].
     SaveRequested,
+    /// See [`store::Store::handle_revoked`].
+    Revoked(NodeId),
     /// Answers [`store::Notice::Replayed`].
     ApproveReplay {
         /// The relay has copied the old snapshot and log.

@@ -25,6 +25,12 @@ use crate::sorted::SortedMap;
 
 /// How many bytes of a snapshot, or of entries, go into one message at most.
 const CHUNK: usize = 256 << 10;
+
+/// The same at a relay that takes frames of so many bytes at most.
+pub fn chunk_bytes(max_frame: usize) -> usize {
+    CHUNK.min(max_frame / 8).max(1)
+}
+
 /// How many bytes the judge may have proposed that are not durable yet.
 const MAX_UNCOMMITTED: usize = 16 << 20;
 
@@ -148,7 +154,7 @@ impl Guest {
 
     /// The relay takes frames of so many bytes at most. It says so before it welcomes the guest.
     pub fn limit(&mut self, max_frame: usize) {
-        self.chunk = CHUNK.min(max_frame / 8).max(1);
+        self.chunk = chunk_bytes(max_frame);
     }
 
     /// The relay needs the next snapshot, even if an earlier one is still on its way by then. Other

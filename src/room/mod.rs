@@ -18,7 +18,7 @@ mod protocol;
 pub mod service;
 mod speed;
 
-pub use self::guest::Guest;
+pub use self::guest::{Guest, chunk_bytes};
 pub use self::keeper::{Keeper, Output};
 pub use self::note::Note;
 pub use self::protocol::{

@@ -25,6 +25,8 @@ pub enum Note {
     Profiles(Vec<(GuestId, Blob)>),
     /// To the judge: somebody waits for a saved state that has all actions so far.
     SaveRequested,
+    /// To the judge: this guest's token was revoked, so its waiting performs must not run.
+    Revoked(GuestId),
 }
 
 impl Note {

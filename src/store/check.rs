@@ -132,6 +132,8 @@ pub(super) struct Checks {
     pub(super) snapshot_bytes: usize,
     /// The size of the state in bytes when it was last saved or loaded.
     pub(super) state_bytes: usize,
+    /// See [`super::Store::first_bytes`].
+    pub(super) first_bytes: Option<u64>,
     /// When to check the first change since the last check.
     pub(super) change_due: Option<Time>,
     /// How long the state took to save at the last check, in ms.
@@ -172,6 +174,7 @@ impl Checks {
             unchecked_bytes: 0,
             snapshot_bytes: 0,
             state_bytes: 0,
+            first_bytes: None,
             change_due: None,
             saving_takes: 0,
             replay_takes: 0,

@@ -213,7 +213,11 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 
     /// The state at the check was saved.
-    pub(super) fn state_saved(&mut self, result: Result<Vec<u8>, Failure>) -> Step<S> {
+    pub(super) fn state_saved(
+        &mut self,
+        order: &dyn Order,
+        result: Result<Vec<u8>, Failure>,
+    ) -> Step<S> {
         let verified = self.unsaved.as_mut().and_then(|unsaved| unsaved.verified.take());
         let saved = verified.map(|verified| *verified).or_else(|| self.unsaved.take());
         let Some(Unsaved { at, sessions, log_bytes, right, .. }) = saved else {
@@ -221,10 +225,13 @@ impl<S: Clone + PartialEq> Store<S> {
         };
         match result {
             Ok(bytes) => {
-                let version = self.config.version;
-                let (mut data, hash) = encode_checked(version, &sessions, &bytes);
+                if order.vouches_for_senders() {
+                    self.checks.first_bytes.get_or_insert(bytes.len() as u64);
+                }
+                let (version, first_bytes) = (self.config.version, self.checks.first_bytes);
+                let (mut data, hash) = encode_checked(version, &sessions, &bytes, first_bytes);
                 if made(Mistake::SessionsNotInSnapshot) {
-                    (data, _) = encode_checked(version, &Sessions::default(), &bytes);
+                    (data, _) = encode_checked(version, &Sessions::default(), &bytes, first_bytes);
                 }
                 self.checks.state_bytes = data.len();
                 if made(Mistake::SnapshotUnconfirmed) {

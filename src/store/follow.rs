@@ -14,13 +14,16 @@ use crate::raft::{Blob, Index, Payload, Position};
 
 impl<S: Clone + PartialEq> Store<S> {
     /// Begins to load the snapshot that has arrived, if there is one.
-    pub(super) fn load(&mut self) -> Option<Call<S>> {
+    pub(super) fn load(&mut self, order: &dyn Order) -> Option<Call<S>> {
         let snapshot = self.incoming_snapshot.take()?;
         match decode_snapshot(snapshot.data.as_slice()) {
             Some(contents) => {
                 let meta = contents.meta(self.config.max_sessions, snapshot.last.index);
                 self.checks.snapshot_bytes = snapshot.data.len();
                 self.checks.state_bytes = snapshot.data.len();
+                // A fixed cluster's snapshot ends with something else.
+                self.checks.first_bytes =
+                    contents.first_bytes.filter(|_| order.vouches_for_senders());
                 if contents.version != self.config.version {
                     self.checks.log_bytes = 0;
                     self.skip_state(snapshot.last.index, meta);
@@ -201,7 +204,7 @@ impl<S: Clone + PartialEq> Store<S> {
             let reduces = self.may_reduce();
             let loads = entry.loads().filter(|_| reduces && !made(Mistake::FirstStateLocal));
             if let Some(state) = loads.cloned() {
-                self.checks.state_bytes = state.len();
+                (self.checks.state_bytes, self.checks.first_bytes) = (state.len(), None);
                 self.ongoing = OngoingCall::Reducing(entry);
                 return Some(Call::Load(state));
             }

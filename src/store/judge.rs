@@ -33,6 +33,11 @@ pub(crate) const LONGEST_ABSENCE: Time = 10 * 60 * 1_000;
 /// The same for a guest whose performs outlive its page.
 const LONGEST_RETURN: Time = 7 * 24 * 60 * 60 * 1_000;
 
+/// A server that has judged for so long without a break, in ms, pauses for [`PAUSE`]. Its node handles
+/// no input while methods follow each other, so verdicts and a revocation would wait for the whole queue.
+const LONGEST_RUN: Time = 100;
+const PAUSE: Time = 2;
+
 /// Arguments of up to so many bytes cost little if a new connection has to send them again.
 const SMALL_REQUEST: usize = 4 << 10;
 
@@ -170,6 +175,9 @@ pub(super) struct Judge {
     idle: SortedMap<SessionId, Seq>,
     /// The performs to judge, in order.
     queue: VecDeque<Job>,
+    /// Since when the queue has been worked on without a pause.
+    running_since: Option<Time>,
+    paused_until: Time,
     /// What was added since the last confirmation was asked for.
     unconfirmed: Vec<Unconfirmed>,
     /// The last entry against which any verdict in `unconfirmed` was judged.
@@ -195,8 +203,31 @@ impl Judge {
         std::mem::take(&mut self.out)
     }
 
-    pub(super) fn take_job(&mut self) -> Option<Job> {
-        self.queue.pop_front()
+    pub(super) fn take_job(&mut self, now: Time) -> Option<Job> {
+        if self.is_service && self.running_since.is_some_and(|since| now >= since + LONGEST_RUN) {
+            self.paused_until = now + PAUSE;
+        }
+        let job = if now < self.paused_until { None } else { self.queue.pop_front() };
+        let goes_on = job.is_some() && !self.queue.is_empty();
+        self.running_since = goes_on.then(|| self.running_since.unwrap_or(now));
+        job
+    }
+
+    /// When waiting performs are judged again.
+    pub(super) fn deadline(&self) -> Option<Time> {
+        (!self.queue.is_empty()).then_some(self.paused_until)
+    }
+
+    /// Refuses the waiting performs of a client, without running their methods.
+    pub(super) fn refuse_queued(&mut self, client: NodeId, failure: &Failure) {
+        for job in &mut self.queue {
+            let active = self.active_sessions.0.get(&job.session);
+            if let Task::Request(Request { method: Some(method), .. }) = &mut job.task
+                && active.is_some_and(|it| it.client == client)
+            {
+                job.task = Task::Refuse(std::mem::take(method), failure.clone());
+            }
+        }
     }
 
     /// The next perform that must not run any more, and that no other perform of its session

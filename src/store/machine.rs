@@ -32,6 +32,11 @@ impl Failure {
         }
         Self { code: code.chars().take(64).collect(), message }
     }
+
+    /// For the pending performs of a user who has been removed from a room.
+    pub fn revoked() -> Self {
+        Self::new("FORBIDDEN", "the user's access to the room was revoked")
+    }
 }
 
 /// A replicated state machine: methods judge performs, a reducer makes new states. It is Rust code
@@ -89,6 +94,14 @@ pub trait Machine {
     /// When it contains something that would be lost. Then the perform fails.
     fn check(&mut self, _state: &Self::State) -> Result<bool, Failure> {
         Ok(false)
+    }
+
+    /// Decides whether a new action may lead from one state to the other.
+    ///
+    /// # Errors
+    /// When the state would become too large. Then the perform fails.
+    fn admit(&mut self, _before: &Self::State, _after: &Self::State) -> Result<(), Failure> {
+        Ok(())
     }
 
     /// The state as bytes.
@@ -185,9 +198,9 @@ pub enum Call<S> {
         state: S,
         /// The action.
         action: Blob,
-        /// The action is not in the log yet: a state that [`Machine::check`] refuses is a failure
-        /// of the perform. A state behind an entry is never refused, because nodes that check
-        /// differently would have different states.
+        /// The action is not in the log yet: a state that [`Machine::check`] or
+        /// [`Machine::admit`] refuses is a failure of the perform. A state behind an entry is never
+        /// refused, because nodes that check differently would have different states.
         proposed: bool,
         /// The action is of this older version ([`Machine::reduce_old`]). `proposed` then says that
         /// the state is migrated already.
@@ -247,7 +260,10 @@ impl<S> Call<S> {
                 };
                 match next {
                     Ok(next) if proposed => match machine.check(&next) {
-                        Ok(true) if from.is_none() => Return::Exact(next),
+                        Ok(is_exact) if from.is_none() => match machine.admit(&state, &next) {
+                            Ok(()) if is_exact => Return::Exact(next),
+                            admitted => Return::State(admitted.map(|()| next)),
+                        },
                         checked => Return::State(checked.map(|_| next)),
                     },
                     next => Return::State(next),

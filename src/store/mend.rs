@@ -245,7 +245,7 @@ impl<S: Clone + PartialEq> Store<S> {
             return;
         };
         let sessions = &self.replica.meta.sessions;
-        let (data, _) = encode_checked(version, sessions, bytes);
+        let (data, _) = encode_checked(version, sessions, bytes, self.checks.first_bytes);
         self.giving.state = Some((at, data));
         self.answer_asked(order);
     }

@@ -341,6 +341,13 @@ impl<S: Clone + PartialEq> Store<S> {
         self.replica.applied
     }
 
+    /// The size of a room's state when it was first saved, in bytes: after the room was founded or
+    /// migrated, or left by a release without a limit on states. Snapshots carry it, so a room that was
+    /// already above its limit gets space to work in once, and not each time it is opened.
+    pub fn first_bytes(&self) -> Option<u64> {
+        self.checks.first_bytes
+    }
+
     /// The index of the last check in the committed state.
     pub fn last_check(&self) -> Index {
         self.replica.meta.check
@@ -395,7 +402,8 @@ impl<S: Clone + PartialEq> Store<S> {
     pub fn deadline(&self, order: &dyn Order) -> Option<Time> {
         let has_leader = order.leader().is_some();
         // One that has passed waits for something else.
-        let rest = [self.rest_due(order), self.request_due(order)];
+        let pause = self.leader.as_ref().and_then(|leader| leader.judge.deadline());
+        let rest = [self.rest_due(order), self.request_due(order), pause];
         let rest = rest.into_iter().flatten().filter(|due| *due > self.now);
         let others = [self.check_deadline(order), self.release_deadline()].into_iter().flatten();
         // In a room perhaps nobody judges because all have diverged.
@@ -434,6 +442,13 @@ impl<S: Clone + PartialEq> Store<S> {
             let sessions = &self.replica.tip_meta.sessions;
             let gone = leader.judge.note_present(sessions, present, self.now);
             leader.close_requests.extend(gone);
+        }
+    }
+
+    /// In a room, where this node judges: this guest has lost its access. Its waiting performs fail.
+    pub fn handle_revoked(&mut self, guest: NodeId) {
+        if let Some(leader) = &mut self.leader {
+            leader.judge.refuse_queued(guest, &Failure::revoked());
         }
     }
 
@@ -502,7 +517,7 @@ impl<S: Clone + PartialEq> Store<S> {
             if let Some(step) = self.take_fetched(order) {
                 return Some(step);
             }
-            if let Some(call) = self.load() {
+            if let Some(call) = self.load(order) {
                 return Some(Step::Call(call));
             }
             if self.replaced.is_some() {
@@ -595,7 +610,9 @@ impl<S: Clone + PartialEq> Store<S> {
             (OngoingCall::Founding, Return::Saved(result)) => {
                 return self.first_state_saved(order, result);
             }
-            (OngoingCall::Checking, Return::Saved(result)) => return self.state_saved(result),
+            (OngoingCall::Checking, Return::Saved(result)) => {
+                return self.state_saved(order, result);
+            }
             (OngoingCall::Replaying, Return::State(result)) => return self.replayed(result),
             (OngoingCall::Counting(state, from), Return::Count(changes)) => {
                 return self.load_for_replay(state, from, changes);

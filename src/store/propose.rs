@@ -58,7 +58,8 @@ impl<S: Clone + PartialEq> Store<S> {
                 && !is_leaving
                 && let Some(Leader { judge, staged, .. }) = &mut self.leader
                 && self.replica.tail_len() + staged.len() < max_tail
-                && let Some(job) = if may_judge { judge.take_job() } else { judge.take_skip() }
+                && let Some(job) =
+                    if may_judge { judge.take_job(self.now) } else { judge.take_skip() }
             {
                 match self.replica.tip_meta.sessions.get(job.session) {
                     Some(session) if session.has_run(job.seq) => continue,

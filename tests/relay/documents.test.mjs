@@ -78,23 +78,6 @@ it("only a small change that runs none of the app's code skips the watchdog", as
   assert.match(other.rejected[0], /did not return within 500 ms/)
 })
 
-it('a small change that is slow in its document is interrupted without the watchdog', async (t) => {
-  // An item without an id is known by its hash, so looking for one hashes each of these levels.
-  let tree = Array.from({ length: 100_000 }, () => ({}))
-  for (let level = 0; level < 450; level++) tree = [tree]
-  const seed = ({ room }) => (room === 'deep' ? { tree } : {})
-  const server = await serve(t, { shared: board, seed, methodTimeout: 1000 })
-  const edits = [{ op: 'set', path: ['doc', 'tree', ['~>gone']], value: 1 }]
-  const change = { type: '@@conflux/change', label: 'set', edits }
-  await assert.rejects(server.perform('deep', 'dispatch', [change]), { code: 'METHOD_FAILED' })
-  assert.match(server.errors[0].message, /did not return within 1000 ms/)
-
-  const page = await visit(t, server)
-  page.set('title', 'Plan')
-  await page.settled()
-  assert.equal((await server.read('r')).state.title, 'Plan')
-})
-
 it("the record hooks find the ids of a document's history by its rules", async (t) => {
   const [{ openHistory }, { idsOf }] = await Promise.all(['history', 'bindings'].map(entry))
   const shared = { initial: { people: [] }, merge: { people: 'name' } }

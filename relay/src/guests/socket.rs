@@ -8,7 +8,7 @@ use axum::body::Bytes;
 use axum::extract::ws::{Message, WebSocket};
 use conflux::presence::EVERYONE;
 use conflux::room::service::{Input, Received, Visitor, count_broadcasts};
-use conflux::room::{ConnectionId, Epoch, GuestId};
+use conflux::room::{ConnectionId, Epoch, GuestId, chunk_bytes};
 use conflux_relay::log::Status;
 use tokio::sync::watch;
 use tokio::task::spawn_blocking;
@@ -32,6 +32,9 @@ const HELLO_TIMEOUT: Duration = Duration::from_secs(10);
 const SHORT_HELLO_TIMEOUT: Duration = Duration::from_secs(2);
 /// How often the relay looks whether a room's history needs a snapshot from a guest.
 const HISTORY_INTERVAL: Duration = Duration::from_secs(10 * 60);
+/// How long the performs of a guest that has left may still wait for the judge, as far as a revocation
+/// is concerned.
+const LONGEST_QUEUE: Duration = Duration::from_secs(10 * 60);
 
 /// What is known of a guest before its first message. A refusal is sent in a close frame, because
 /// pages cannot see why a request for a WebSocket fails.
@@ -134,8 +137,8 @@ struct Connection<'a> {
     guest: GuestId,
     limits: Limits,
     rates: Rates,
-    /// Set for a node of `serveRooms`.
-    status: Option<Status>,
+    /// Set for a node of `serveRooms`, with the number of chunks in the room's snapshot.
+    status: Option<(Status, u32)>,
     /// The next notice asks for a snapshot.
     wants_snapshot: AtomicBool,
     may_judge: bool,
@@ -147,6 +150,22 @@ impl Connection<'_> {
     fn report(&self, input: Input) {
         // Fails if the room has ended.
         let _ = self.entrance.events.send(input.into());
+    }
+
+    /// Call this once the socket has ended. Its performs may still wait for the judge, and must not
+    /// run if the token is revoked, now or later.
+    fn watch_for_revocation(&self) {
+        let (grant, events, guest) =
+            (self.grant.borrow().clone(), self.entrance.events.clone(), self.guest);
+        if self.relay.tokens.is_none() || !grant.access.may_write || grant.access.is_judge() {
+            return;
+        }
+        tokio::spawn(timeout(LONGEST_QUEUE, async move {
+            tokio::select! {
+                _ = grant.revoked() => drop(events.send(Input::Revoked(guest).into())),
+                () = events.closed() => {}
+            }
+        }));
     }
 
     /// After a failure, the next look tries again.
@@ -207,10 +226,14 @@ async fn take_part(
     it.report(Input::Remembers(connection, epoch));
     // After entering, so that any later change of the room ends this connection.
     let name = room.to_string();
-    match relay.registry.with_log(move |log| log.status(&name)).await {
-        Ok(status) => {
+    let status = relay.registry.with_log(move |log| {
+        let snapshot = if is_service { log.snapshot(&name)? } else { None };
+        Ok((log.status(&name)?, snapshot.map_or(0, |it| it.chunks)))
+    });
+    match status.await {
+        Ok((status, chunks)) => {
             drop(it.entrance.events.send(Event::Life(status.life)));
-            it.status = is_service.then_some(status);
+            it.status = is_service.then_some((status, chunks));
         }
         Err(why) if is_service => return (socket, Some(CloseReason::Stopped(why))),
         // The room's task reports a failing storage.
@@ -236,12 +259,14 @@ async fn take_part(
         queue.close(latest_revoked(&it.grant).await);
         std::future::pending().await
     };
-    tokio::select! {
+    let end = tokio::select! {
         end = socket::serve(relay, socket, &it, wakeups, &queue) => end,
         never = expire => never,
         never = revoke => never,
         never = watch_history, if may_save_state => never,
-    }
+    };
+    it.watch_for_revocation();
+    end
 }
 
 impl Visit for Connection<'_> {
@@ -250,14 +275,17 @@ impl Visit for Connection<'_> {
         let grant = self.grant.borrow();
         let access = grant.access.role.as_deref().unwrap_or("write");
         let mut greeting = serde_json::json!({ "max": self.max(), "now": now, "access": access });
-        if let Some(Status { life, mirrored, .. }) = self.status {
-            greeting["room"] = serde_json::json!({ "offset": life.offset, "mirrored": mirrored });
+        if let Some((Status { life, mirrored, .. }, chunks)) = self.status {
+            let bytes = u64::from(chunks.saturating_sub(1)) * chunk_bytes(self.max()) as u64;
+            greeting["room"] =
+                serde_json::json!({ "offset": life.offset, "mirrored": mirrored, "bytes": bytes });
         }
         if self.wants_snapshot.swap(false, Ordering::Relaxed) {
             greeting["snapshot"] = true.into();
         }
         if self.may_judge {
             greeting["mayJudge"] = true.into();
+            greeting["maxRoom"] = self.limits.max_room.into();
         }
         match lock(&self.copy).take() {
             Some(Ok(number)) => greeting["copy"] = serde_json::json!({ "number": number }),

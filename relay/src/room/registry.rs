@@ -122,7 +122,10 @@ impl Registry {
             }
             _ => None,
         };
-        let waits = !matches!(event, Input::FromOwner(..) | Input::FromBranch(_, ToRoom::Left(_)));
+        let waits = !matches!(
+            event,
+            Input::FromOwner(..) | Input::FromBranch(_, ToRoom::Left(_) | ToRoom::Revoked(_))
+        );
         entrance.is_some_and(|entrance| entrance.events.send(event.into()).is_ok()) || !waits
     }
 
@@ -274,7 +277,7 @@ fn advice(room: &str, error: &Error) -> String {
             format!("free up space on the relay's disk: it is full for room {room}")
         }
         Error::TooLarge { max, .. } => {
-            format!("over {max} bytes: raise --max-room for room {room}")
+            format!("over {max} bytes: the judge ignores --max-room in room {room}")
         }
         Error::Damaged { .. } => {
             format!("restore a backup of the relay's data: it is damaged for room {room}")

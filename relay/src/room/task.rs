@@ -56,8 +56,10 @@ pub(super) struct Room {
     /// The pending append. Its result takes priority over queued events.
     appending: Option<oneshot::Receiver<Appended>>,
     occupancy: Occupancy,
-    /// The room's size on disk and its limit, in bytes.
+    /// The room's size on disk, in bytes.
     size: u64,
+    /// Judges keep a room within `--max-room`. If one does not, the room stops at this size. It always
+    /// leaves space, because opening and shrinking a room append to its log too.
     max_size: u64,
     /// What the room's earlier logs had left when it was opened.
     life: Life,
@@ -117,7 +119,7 @@ impl Room {
             appending: None,
             occupancy,
             size,
-            max_size: limits.max_room,
+            max_size: size.max(limits.max_room).saturating_add(limits.max_room),
             life,
             is_touched: false,
             end: None,

@@ -512,6 +512,7 @@ impl<S: Clone + PartialEq> Host<S> {
             Action::Forget => self.forget(out),
             Action::Store => self.feed_own(now, node::Input::Store, out),
             Action::RequestSave => self.feed_own(now, node::Input::SaveRequested, out),
+            Action::Revoke(guest) => self.feed_own(now, node::Input::Revoked(guest), out),
             Action::Relay(message) => self.feed_own(now, node::Input::Relay(message), out),
             Action::ShowUp => self.show_up(now),
             Action::Stop(node) => self.stop(node, out),

@@ -60,6 +60,9 @@ extern "C" {
     /// See [`crate::store::Machine::check`].
     #[wasm_bindgen(method, catch)]
     pub fn check(this: &Hooks, state: &JsValue) -> Result<bool, JsValue>;
+    /// See [`crate::store::Machine::admit`].
+    #[wasm_bindgen(method, catch)]
+    pub fn admit(this: &Hooks, before: &JsValue, after: &JsValue) -> Result<(), JsValue>;
     /// Makes a state of this version of the application of one of an older version. Returns it in
     /// JSON.
     #[wasm_bindgen(method, catch)]
@@ -74,9 +77,10 @@ extern "C" {
         code: &str,
         message: &str,
     ) -> Result<(), JsValue>;
-    /// Deserializes a state from JSON. `old`: an older version of the application has saved it.
+    /// Deserializes a state from JSON of so many `bytes`. `old`: an older version of the application
+    /// has saved it.
     #[wasm_bindgen(method, catch)]
-    pub fn load(this: &Hooks, json: &str, old: bool) -> Result<JsValue, JsValue>;
+    pub fn load(this: &Hooks, json: &str, old: bool, bytes: usize) -> Result<JsValue, JsValue>;
     /// The action at this index was committed here, or a snapshot that ends there was loaded.
     #[wasm_bindgen(method, catch)]
     pub fn committed(this: &Hooks, index: f64) -> Result<(), JsValue>;

@@ -54,6 +54,11 @@ impl JsMachine<'_> {
         self.preview.borrow_mut().advance(state, action, &next);
         Ok(next)
     }
+
+    fn run_load(&self, bytes: &[u8], is_old: bool) -> Result<JsValue, Failure> {
+        let loaded = self.hooks.load(text(bytes)?, is_old, bytes.len());
+        loaded.map_err(|error| failure(&error, "CANNOT_LOAD"))
+    }
 }
 
 fn text(bytes: &[u8]) -> Result<&str, Failure> {
@@ -96,6 +101,10 @@ impl Machine for JsMachine<'_> {
         self.hooks.check(state).map_err(|error| failure(&error, "NOT_JSON"))
     }
 
+    fn admit(&mut self, before: &JsValue, after: &JsValue) -> Result<(), Failure> {
+        self.hooks.admit(before, after).map_err(|error| failure(&error, "TOO_LARGE"))
+    }
+
     fn migrate(&mut self, state: &JsValue, from: u32) -> Result<Vec<u8>, Failure> {
         let migrated = self.hooks.migrate(state, f64::from(from));
         Ok(migrated.map_err(|error| failure(&error, "MIGRATION_FAILED"))?.into_bytes())
@@ -112,11 +121,11 @@ impl Machine for JsMachine<'_> {
     }
 
     fn load(&mut self, bytes: &[u8]) -> Result<JsValue, Failure> {
-        self.hooks.load(text(bytes)?, false).map_err(|error| failure(&error, "CANNOT_LOAD"))
+        self.run_load(bytes, false)
     }
 
     fn load_old(&mut self, bytes: &[u8]) -> Result<JsValue, Failure> {
-        self.hooks.load(text(bytes)?, true).map_err(|error| failure(&error, "CANNOT_LOAD"))
+        self.run_load(bytes, true)
     }
 
     fn committed(&mut self, index: Index) {

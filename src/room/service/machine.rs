@@ -93,6 +93,7 @@ impl Service {
             }
             (Input::Expired(socket), _) => branch.handle_expiry(socket),
             (Input::Disconnected(socket), _) => branch.handle_disconnect(socket),
+            (Input::Revoked(guest), _) => branch.to_owner.push(ToRoom::Revoked(guest)),
             (Input::Replayed(replay), _) => branch.handle_replayed(replay),
             (input, Location::Local(owner)) => owner.handle(now, input),
             (input, Location::Remote(owner)) => handle_remote(branch, *owner, input),

@@ -68,6 +68,8 @@ pub enum ToRoom {
     Expired(ConnectionId),
     /// A guest's connection has ended.
     Left(ConnectionId),
+    /// The token of a guest that has left was revoked.
+    Revoked(GuestId),
 }
 
 /// From the room to a branch.

@@ -189,6 +189,11 @@ impl Owner {
                 self.run_keeper(|keeper, now| keeper.handle_disconnect(now, connection));
             }
             ToRoom::Left(connection) => self.leave(connection),
+            ToRoom::Revoked(guest) => {
+                if let Some(judge) = self.keeper.judge() {
+                    self.notify(judge, Note::Revoked(guest).into());
+                }
+            }
         }
     }
 

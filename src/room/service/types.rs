@@ -8,7 +8,7 @@ use super::messages::{RelayId, ToBranch, ToRoom};
 use super::replay::Replay;
 use super::visitor::Visitor;
 use crate::raft::Blob;
-use crate::room::protocol::Epoch;
+use crate::room::protocol::{Epoch, GuestId};
 
 /// Identifies a socket: the id of its first connection. A guest that enters again gets a new
 /// connection on the same socket.
@@ -85,6 +85,8 @@ pub enum Input {
     Expired(SocketId),
     /// A socket has closed, whichever side closed it.
     Disconnected(SocketId),
+    /// The token of a guest that has disconnected was revoked.
+    Revoked(GuestId),
     /// The result of [`Effect::Replay`].
     Replayed(Replay),
     /// The result of [`Effect::Log`].

@@ -8,6 +8,7 @@ import { Machine } from './machine.js'
 import { Presence } from './presence.js'
 import { ReplayPacer } from './pacer.js'
 import { ABSENT_CORE } from './stopped-core.js'
+import { StateLimit } from './state-limit.js'
 import { Tickets } from './tickets.js'
 
 /** @import { browser } from '../browser/platform.js' */
@@ -236,6 +237,9 @@ export class Context {
     this.options = plain(options)
     this.channelOptions = options.channel
     this.machine = new Machine(options)
+    /** @type {StateLimit | undefined} */
+    this.stateLimit =
+      this.options.kind === 'room' ? new StateLimit(this, options.serialize) : undefined
     /** @type {AnyNode} */
     this.node = new PublicNode(this)
     /** @type {NodeHost} */

@@ -1,6 +1,7 @@
 // Callbacks from the core (src/host/web/hooks.rs).
 import { fail, withApplied } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
+import { withBudget } from '../common/work.js'
 import { MIGRATE_OR_START_OVER, lacksField } from '../storage/owner.js'
 import { emit, emitPending, emitProvisional, notice, notifySubscribers } from './events.js'
 import { showSaved } from './saved.js'
@@ -29,25 +30,41 @@ const parsed = (json) => json !== undefined && { action: JSON.parse(json) }
 export const createHooks = (context) => {
   const machine = context.machine
   const showProvisional = () => emitProvisional(context)
+  const limit = context.stateLimit
+  /**
+   * A room's judge works for other users, so it gives each perform a budget.
+   * @type {(name: string, args: string) => string | undefined}
+   */
+  const judge = (name, args) => {
+    const run = () => machine.judge(context.node, name, args)
+    if (context.node.optimistic) context.pacer.predictions++
+    else if (limit) {
+      const document = limit.begin(context.core.provisional(), context.performing?.[0])
+      return withBudget({ change: args.length, document }, run)
+    }
+    return run()
+  }
   return {
     judge: (name, args) => {
       context.methodTime = undefined
       if (machine.hooks.isService) context.performing = context.core.performer()
       try {
-        if (context.node.optimistic) context.pacer.predictions++
         const run = context.localRun
         if (run) run.before = run.read()
-        const action = machine.judge(context.node, name, args)
+        const action = judge(name, args)
         if (run) run.action = action
         return action
       } finally {
         context.performing = undefined
       }
     },
-    reduce: (state, action, isExact) =>
-      context.tickets.performs.size > LONG_QUEUE && context.node.optimistic
-        ? machine.reduceWatched(state, JSON.parse(action), isExact)
-        : machine.reduce(state, JSON.parse(action), isExact),
+    reduce: (state, action, isExact) => {
+      if (context.tickets.performs.size > LONG_QUEUE && context.node.optimistic)
+        return machine.reduceWatched(state, JSON.parse(action), isExact)
+      const next = machine.reduce(state, JSON.parse(action), isExact)
+      limit?.follow(next)
+      return next
+    },
     replay: (state, action, from, isMigrated) =>
       machine.replay(state, JSON.parse(action), from, isMigrated),
     isChange: (action) => Boolean(machine.hooks.isChange?.(JSON.parse(action))),
@@ -56,11 +73,13 @@ export const createHooks = (context) => {
     judged: (method, claims, id, error) => machine.hooks.judged?.(method, claims, id, error),
     mayRepeat: () => !machine.mutates,
     check: (state) => machine.check(state),
+    admit: (before, after) => context.node.optimistic || limit?.admit(before, after),
     save: machine.saver.next,
     found: (state) => machine.found(state),
-    load: (json, old) => {
+    load: (json, old, bytes) => {
       const { first } = machine
-      const state = machine.load(json, old)
+      const load = () => machine.load(json, old)
+      const state = limit ? limit.load(json, bytes, load) : load()
       // Elastic clusters compare initial states instead, which is exact: here the reducer may have
       // deleted the field.
       if (!old && !context.tabs && lacksField(first?.state, state)) {
@@ -109,7 +128,10 @@ export const createHooks = (context) => {
       const { tickets, core } = context
       if (code === 'OUTDATED')
         tickets.storedBefore = Math.max(tickets.storedBefore, core.storedBefore())
-      const error = withApplied(fail(code, message), context.core.status().phase === 'refused')
+      // A removed user gets no outcome of what they have sent.
+      const hasStopped = context.core.status().phase === 'refused'
+      const isCutOff = code === 'FORBIDDEN' && context.denial === 'forbidden'
+      const error = withApplied(fail(code, message), hasStopped || isCutOff)
       // The core and other nodes know only its text. Here it also says where in the user's code it
       // was thrown.
       if (machine.thrown?.message === message) error.cause = machine.thrown

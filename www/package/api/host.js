@@ -55,6 +55,11 @@ export class NodeHost {
     this.now = context.now
   }
 
+  /** Set in a room. */
+  get stateLimit() {
+    return this.#context.stateLimit
+  }
+
   /** The last status that was read or emitted. Unlike `node.status()`, this has no side effect. */
   get status() {
     return this.#context.status

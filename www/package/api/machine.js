@@ -12,6 +12,7 @@ import { createFrozenCopies } from './frozen-copies.js'
 /** @import { AppOptions } from '../common/options.js' */
 /** @import { AnyNode } from './context.js' */
 /** @import { Greeting } from '../common/channel.js' */
+/** @import { RoomHeap } from '../server/heap.js' */
 /** @import { MigrateChanges } from '../storage/journals/migration.js' */
 /** @import { TextAccess } from '../sync/connection/text-access.js' */
 /** @import { Sealer } from '../types/index.js' */
@@ -60,6 +61,7 @@ import { createFrozenCopies } from './frozen-copies.js'
  * @property {Sealer} [sealer] Has the service's keys.
  * @property {(why: string) => void} [cannotCopy] Stops the service, instead of a replay that cannot
  *   be undone.
+ * @property {RoomHeap} [heap]
  * @property {() => number} [patience] How long `close()` waits for each answer, in ms.
  * @property {boolean} [defersChanges] The service saves changes later than other actions.
  */

@@ -52,6 +52,7 @@ export const stoppedCore = (context, { error, status, close }) => {
     seal: ignore,
     nextJournal: ignore,
     acceptedBytes: () => 0,
+    firstBytes: ignore,
     storedBefore: () => 0,
     lastSaved: () => [],
     predictions: () => [],

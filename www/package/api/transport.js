@@ -76,6 +76,7 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
         emitStatus(context)
       },
       admitted(admission, denial) {
+        if (context.admission?.isRevoked && denial === 'forbidden') context.core.revoked()
         context.admission = admission
         context.denial = denial
         for (const listener of [...context.onAdmission]) listener()
@@ -87,6 +88,7 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
       greeted(greeting) {
         if (greeting.snapshot) context.core.wantSnapshot()
         context.mayJudge = Boolean(greeting.mayJudge)
+        context.stateLimit?.greeted(greeting)
         context.replays?.greeted(greeting)
         context.machine.hooks.greeted?.(greeting)
       },

@@ -1,6 +1,6 @@
 // Finds the records of a list or object by id. The index is updated from the difference between two
 // versions.
-import { differenceOf, keysOf } from '../sync/data/difference.js'
+import { differenceOf, keysOf } from '../common/difference.js'
 import { isPlain, isSameKind, isSameList } from '../sync/data/values.js'
 import { itemId } from '../sync/data/item-identity.js'
 

@@ -52,9 +52,10 @@ import { fail } from './errors.js'
 
 /**
  * @typedef {{
- *   room?: { offset: number, mirrored?: number },
+ *   room?: { offset: number, mirrored?: number, bytes: number },
  *   snapshot?: boolean,
  *   mayJudge?: boolean,
+ *   maxRoom?: number,
  *   copy?: { number?: number, failure?: string },
  * }} Greeting
  */

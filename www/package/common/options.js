@@ -99,6 +99,7 @@ const OPTIONS = {
   electionTimeout: ['min', 'max'],
   heartbeatInterval: [],
   maxActionBytes: [],
+  maxStateBytes: [],
   storage: ['name', 'path'],
   durability: [],
   persistentStorage: [],

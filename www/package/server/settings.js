@@ -31,6 +31,7 @@ const NODE_OPTIONS = /** @type {const} */ ([
   'serialize',
   'deserialize',
   'maxActionBytes',
+  'maxStateBytes',
   'productionGuards',
 ])
 const HOOKS = ['seed', 'mirror', 'onOpen', 'onDelete', 'onPerform', 'onError']
@@ -171,6 +172,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
     sealerOf,
     WebSocket,
     report,
+    reportBug,
     url: address,
     hello: {
       version: app.version ?? 1,

@@ -1,7 +1,6 @@
 // Runs synchronous code, and interrupts it when its time is up. Node.js starts a thread for each
 // timer, so two short steps share one. docs/internals/server.md says why not more.
 import vm from 'node:vm'
-import { setDeadlineCheck } from '../common/deadline.js'
 
 /** @typedef {{ value: unknown } | { error: any } | 'interrupted'} Result */
 
@@ -18,22 +17,6 @@ const attempt = (step) => {
   } catch (error) {
     return { error }
   }
-}
-
-/**
- * Like `runLimited` without a timer, for a step that checks the time itself (common/deadline.js).
- * @type {(step: () => unknown, timeout: number) => Result[]}
- */
-export const runUntilDeadline = (step, timeout) => {
-  const deadline = performance.now() + (timeout || Infinity)
-  let isInterrupted = false
-  setDeadlineCheck(() => {
-    isInterrupted ||= performance.now() > deadline
-    if (isInterrupted) throw new Error('interrupted')
-  })
-  const result = attempt(step)
-  setDeadlineCheck(undefined)
-  return [isInterrupted ? 'interrupted' : result]
 }
 
 /**

@@ -1,6 +1,6 @@
 // Passes each verdict of a room's judge to `onPerform`, and the bugs among them to `onError`.
-import { checkDeadline } from '../common/deadline.js'
 import { fail } from '../common/errors.js'
+import { withBudget } from '../common/work.js'
 import { idOf } from '../sync/data/scope.js'
 import { map } from '../sync/data/values.js'
 import { Cell } from '../sync/merge/cell.js'
@@ -9,7 +9,6 @@ import { isHidden, readable } from '../sync/merge/identity.js'
 import { provisionalOf } from '../sync/node/judge.js'
 import { isChange } from '../sync/node/node-options.js'
 import { changedPaths } from '../sync/patches/patch.js'
-import { runUntilDeadline } from './time-limit.js'
 
 /** @import { Callback, Judge } from '../api/context.js' */
 /** @import { Id } from '../sync/data/scope.js' */
@@ -28,8 +27,6 @@ import { runUntilDeadline } from './time-limit.js'
 const BAD_RESULTS = ['NOT_JSON', 'ASYNC_METHOD', 'REDUCER_FAILED', 'INVALID_OPTIONS']
 /** An edit of more items is named by its list, because each item would repeat the list's path. */
 const MAX_ITEMS = 100
-/** In ms. A page can send edits whose items take very long to find. */
-const MAX_SEARCH = 1_000
 
 /**
  * The stored paths of the values and items that an edit changes.
@@ -61,7 +58,6 @@ const pathsOfEdits = (edits, state) => {
     const list = edit.op === 'add' && draft.find(edit.path)
     if (list) for (const [key, item] of edit.items) ids.set(key, idOf(item, list.scope))
     return targetsOf(edit).map((path) => {
-      checkDeadline()
       for (const [i, item] of (path.some(isHiddenStep) ? draft.trace(path) : []).entries()) {
         const step = path[i]
         if (Array.isArray(step) && item instanceof Cell && item.parent)
@@ -82,9 +78,14 @@ const pathsOf = ({ change: { edits, changes }, state }, isDocument) => {
     edits
       ? pathsOfEdits(edits, state)
       : Object.keys(changes).flatMap((name) => changedPaths(changes[name], name.split('.')))
-  const [result] = runUntilDeadline(find, MAX_SEARCH)
-  if (result === 'interrupted' || !('value' in result)) return []
-  const all = /** @type {string[][]} */ (result.value)
+  /** @type {string[][]} */
+  let all
+  try {
+    // A page can send edits whose items take very long to find.
+    all = withBudget({ change: 0, document: 0 }, find)
+  } catch {
+    return []
+  }
   const paths = isDocument ? all.flatMap(([root, ...path]) => (root === 'doc' ? [path] : [])) : all
   return [...new Map(paths.map((path) => [JSON.stringify(path), path])).values()]
 }

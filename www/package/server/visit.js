@@ -2,6 +2,7 @@
 import { setImmediate as nextTask } from 'node:timers/promises'
 import { fail } from '../common/errors.js'
 import { contextOf } from '../common/host-of.js'
+import { RoomHeap } from './heap.js'
 import { Mirror } from './mirror.js'
 import { runHook } from './run-hook.js'
 import { servedDocument } from './served-document.js'
@@ -108,6 +109,7 @@ export class Visit {
     const node = (this.node = settings.join(room, {
       found,
       taint,
+      heap: new RoomHeap({ close: taint, report: (error) => settings.reportBug(error, room) }),
       patience: () => (this.#isTainted ? 0 : this.#patience),
       cannotCopy: (why) =>
         taint(

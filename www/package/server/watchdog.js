@@ -7,13 +7,16 @@
 //
 // The guard is expensive. So if the core is certain to have an action reduced next, the reducer runs
 // right after the method, in the same guard, and the core's call gets that result. A small change of a
-// document needs no guard, unless the app validates it: the merge engine checks the time itself.
+// document needs no guard unless the app validates it, because it has a budget (common/work.js). The
+// package's own reducer never has one, so a stored change replays however long that takes.
 import { AssertionError } from 'node:assert'
 import { traitsOf, withTraits } from '../common/builtin.js'
 import { fail } from '../common/errors.js'
 import { contextOf } from '../common/host-of.js'
+import { isOverBudget } from '../common/work.js'
 import { isolate } from './isolate.js'
-import { runLimited, runUntilDeadline } from './time-limit.js'
+import { runLimited } from './time-limit.js'
+import { Turns } from './turns.js'
 
 /** @import { Context, Judge } from '../api/context.js' */
 /** @import { Result } from './time-limit.js' */
@@ -38,10 +41,10 @@ const isSmall = (change) =>
   change.edits.length <= MAX_EDITS && JSON.stringify(change).length <= MAX_LENGTH
 
 /**
- * Whether a method or reducer needs no guard for this argument.
+ * Whether a method or reducer runs only the package's code for this argument.
  * @type {(code: Function, change: unknown) => boolean}
  */
-const isHarmless = (code, change) => Boolean(traitsOf(code).isOwn?.(change)) && isSmall(change)
+const isOwn = (code, change) => Boolean(traitsOf(code).isOwn?.(change))
 
 /** @type {(error: unknown, code: string) => boolean} */
 const isBug = (error, code) =>
@@ -75,6 +78,7 @@ const serialize = ({ machine }, name, action) => {
 
 export class Watchdog {
   #timeout
+  #turns
   /**
    * A perform is sent again if its judge was replaced meanwhile, and must not block this process
    * twice.
@@ -85,6 +89,7 @@ export class Watchdog {
   /** @param {number} timeout In ms; 0 for none. */
   constructor(timeout) {
     this.#timeout = timeout
+    this.#turns = new Turns(timeout)
   }
 
   /**
@@ -102,6 +107,12 @@ export class Watchdog {
     /** @type {{ bug?: Error } | undefined} */
     let thrown
     /**
+     * Whose perform was judged last.
+     * @type {Judge['performer'] | undefined}
+     */
+    let performer
+    const turns = this.#turns
+    /**
      * @param {string | undefined} id
      * @param {() => unknown} step
      * @param {boolean} isGuarded
@@ -110,9 +121,11 @@ export class Watchdog {
     const run = (id, step, isGuarded, getNext) => {
       const earlier = id && this.#interrupted.get(id)
       if (earlier) return [{ error: earlier }]
-      return isGuarded
-        ? runLimited(step, this.#timeout, getNext)
-        : runUntilDeadline(step, this.#timeout)
+      const began = performance.now()
+      const results = runLimited(step, isGuarded ? this.#timeout : 0, getNext)
+      if (id && performer && (results.includes('interrupted') || isOverBudget()))
+        turns.charge(performer, performance.now() - began)
+      return results
     }
     /** @type {(what: string, code: string, id: string | undefined, result: Result) => unknown} */
     const unwrap = (what, code, id, result) => {
@@ -120,9 +133,10 @@ export class Watchdog {
         if ('value' in result) return result.value
         const { error } = result
         const message = `${what} threw: ${error?.message ?? error}`
-        const bug = isBug(error, code)
-          ? Object.assign(fail(code, message), { cause: error })
-          : undefined
+        const bug =
+          !isOverBudget() && isBug(error, code)
+            ? Object.assign(fail(code, message), { cause: error })
+            : undefined
         if (id) thrown = { bug }
         else if (bug) report(bug)
         throw bug ? fail(code, `${what} failed on the server: see its log`) : error
@@ -144,7 +158,9 @@ export class Watchdog {
        * @param {unknown[]} args
        */
       function (...args) {
-        const isGuarded = !isHarmless(method, args[0])
+        judged = thrown = undefined
+        turns.check((performer = this.performer))
+        const isGuarded = !(isOwn(method, args[0]) && isSmall(args[0]))
         const self = isGuarded ? isolate(this) : this
         const id = self.performId
         const context = /** @type {Context} */ (contextOf(this))
@@ -159,7 +175,6 @@ export class Watchdog {
           const parsed = JSON.parse(json)
           return () => reduce(state, parsed)
         }
-        judged = thrown = undefined
         const [result, reduced] = run(id, () => method.apply(self, args), isGuarded, getReduction)
         const action = unwrap(`the method \`${name}\``, 'METHOD_FAILED', id, result)
         // The core may wait a turn before it asks, and nobody must see a half changed state.
@@ -174,7 +189,7 @@ export class Watchdog {
       const { id, reduced } = judged ?? {}
       judged = undefined
       // Without an action, the package's reducer only builds its first state.
-      const isGuarded = action === null ? !traitsOf(reduce).isOwn : !isHarmless(reduce, action)
+      const isGuarded = action === null ? !traitsOf(reduce).isOwn : !isOwn(reduce, action)
       const result = reduced ?? run(id, () => reduce(state, action), isGuarded)[0]
       return unwrap('the reducer', 'REDUCER_FAILED', id, result)
     }

@@ -112,6 +112,8 @@ export interface Core {
   pending(): number
   connected(): boolean
   acceptedBytes(): number
+  firstBytes(): number | undefined
+  revoked(): void
   hold(isHeld: boolean): void
   nextJournal(): number | undefined
   connectAs(journal: number): void

@@ -356,6 +356,11 @@ export interface Options<State, M extends Methods> {
    */
   maxActionBytes?: number
   /**
+   * The size limit for a room's state, in bytes of JSON. The judge rejects an action that would grow
+   * the state beyond it with `TOO_LARGE`. Default 32 MiB, at most 1 GiB.
+   */
+  maxStateBytes?: number
+  /**
    * Where the node stores its term, vote and log. An elastic cluster always uses `indexeddb`. A
    * fixed cluster can use `memory`, custom storage or, in Node.js, one folder per node. It defaults
    * to `memory`, but `members` requires this option unless the channel is in memory too.

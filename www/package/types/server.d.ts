@@ -239,6 +239,7 @@ type Rules =
   | 'serialize'
   | 'deserialize'
   | 'maxActionBytes'
+  | 'maxStateBytes'
   | 'productionGuards'
 
 type InferredRules<State, M extends Methods, Declared, This> = {

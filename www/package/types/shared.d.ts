@@ -156,7 +156,14 @@ export interface SharedOptions<State, M extends Methods = Methods>
     Pick<Options<any, any>, 'migratePerform' | 'view'>,
     Pick<
       NodeOptions<any>,
-      'offline' | 'storage' | 'maxActionBytes' | 'id' | 'members' | 'clusterSize' | 'replaceAfter'
+      | 'offline'
+      | 'storage'
+      | 'maxActionBytes'
+      | 'maxStateBytes'
+      | 'id'
+      | 'members'
+      | 'clusterSize'
+      | 'replaceAfter'
     > {
   /** Tabs with the same name share one document. Required without `room`. */
   name?: string

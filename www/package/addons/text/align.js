@@ -1,6 +1,7 @@
 // Compares two texts, and moves an edit from one to the other. This places an edit whose baseline
 // the history no longer has.
 import { diffArrays } from 'diff'
+import { COPIED, spend } from '../../common/work.js'
 
 /**
  * @typedef {{ length: number, side: 'both' | 'from' | 'to', after?: Deleted }} Run A stretch of
@@ -17,11 +18,10 @@ export const WORDS =
  * replaces it.
  */
 const TOKENS = [/[^\n]*\n|[^\n]+/g, WORDS]
-/**
- * With more differing lines or words than this, a stretch counts as replaced. It bounds the work
- * that one perform can cause.
- */
+/** With more differing lines or words than this, a stretch counts as replaced. */
 const MAX_DIFFERENCES = 2000
+/** So do all remaining stretches, after this many lines or words have been compared in all. */
+const MAX_COMPARISONS = MAX_DIFFERENCES ** 2
 
 /**
  * Whether an offset is inside a surrogate pair, such as an emoji.
@@ -64,20 +64,28 @@ const oneInsertion = (from, to) => {
   ]
 }
 
-/** @type {(from: string, to: string, level?: number) => Run[]} */
-export const align = (from, to, level = 0) => {
+/** @type {(from: string, to: string, level?: number, comparisons?: { left: number }) => Run[]} */
+export const align = (from, to, level = 0, comparisons = { left: MAX_COMPARISONS }) => {
+  spend((from.length + to.length) / COPIED)
   const simple = oneInsertion(from, to)
   if (simple) return simple
   const tokens = TOKENS[level]
-  if (!tokens)
+  if (!tokens || comparisons.left <= 0)
     return [
       { length: from.length, side: 'from' },
       { length: to.length, side: 'to' },
     ]
+  spend((from.length + to.length) * (tokens === WORDS ? 3 : 0.2))
   const changes = diffArrays(from.match(tokens) ?? [], to.match(tokens) ?? [], {
     maxEditLength: MAX_DIFFERENCES,
+    comparator(a, b) {
+      spend(3)
+      return comparisons.left-- > 0 && a === b
+    },
   })
-  if (!changes) return align(from, to, level + 1)
+  /** @type {(from: string, to: string) => Run[]} */
+  const alignCloser = (from, to) => align(from, to, level + 1, comparisons)
+  if (!changes) return alignCloser(from, to)
   /** @type {Run[][]} */
   const runs = []
   let [removed, added] = ['', '']
@@ -86,11 +94,11 @@ export const align = (from, to, level = 0) => {
     if (change.removed) removed += text
     else if (change.added) added += text
     else {
-      runs.push(align(removed, added, level + 1), [{ length: text.length, side: 'both' }])
+      runs.push(alignCloser(removed, added), [{ length: text.length, side: 'both' }])
       removed = added = ''
     }
   }
-  return [...runs.flat(), ...align(removed, added, level + 1)].filter(({ length }) => length > 0)
+  return [...runs.flat(), ...alignCloser(removed, added)].filter(({ length }) => length > 0)
 }
 
 /**
@@ -100,6 +108,7 @@ export const align = (from, to, level = 0) => {
  * @type {(runs: Run[], replacement: Replacement) => [Run[], Replacement[]]}
  */
 export const carryOver = (runs, { at, end, insert }) => {
+  spend(5 * runs.length)
   /** @type {Run[]} */
   const next = []
   /** @type {Replacement[]} */

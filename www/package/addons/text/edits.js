@@ -1,6 +1,6 @@
 // Edits of a shared text: creating and combining them, and fitting them to the current text.
-import { checkDeadline } from '../../common/deadline.js'
 import { fail } from '../../common/errors.js'
+import { COPIED, spend } from '../../common/work.js'
 import { align, carryOver, commonLength, splitsPair } from './align.js'
 import { applyStep, revise, splice } from './spans.js'
 
@@ -9,7 +9,7 @@ import { applyStep, revise, splice } from './spans.js'
 /** @typedef {TextEdit['steps'][number]} EditStep */
 
 /** How many characters on each side locate a step whose baseline is lost. */
-const CONTEXT = 24
+export const CONTEXT = 24
 /** Stands for both ends of a text in a context. */
 const EDGE = '\n\n\n\n'
 /** How many characters must match before a step deletes anything. */
@@ -101,11 +101,11 @@ const prefixLengths = (codes, max) => {
  * @type {(text: string, step: EditStep) => [at: number, isFound: boolean]}
  */
 export const match = (text, { at, remove, before, after }) => {
-  checkDeadline()
   const origin = Math.min(at, text.length)
   const distance = Math.min(text.length + 1, MAX_DISTANCE)
   const first = Math.max(0, origin - distance - CONTEXT)
   const nearby = (EDGE + text + EDGE).slice(first, EDGE.length + origin + distance + CONTEXT)
+  spend(5 * nearby.length + text.length / COPIED)
   const [previous, next] = [before.slice(-CONTEXT), (remove + after).slice(0, CONTEXT)]
   const left = prefixLengths(codesOf(nearby + previous).reverse(), previous.length).reverse()
   const right = prefixLengths(codesOf(next + nearby), next.length).subarray(next.length)
@@ -180,6 +180,7 @@ const placeByBase = (shared, base, given) => {
       end: step.at + step.remove.length,
       insert: step.insert,
     })
+    spend(((1 + replacements.length) * (base.length + shared.text.length)) / COPIED)
     ;[base, runs] = [next, nextRuns]
     for (const { at, end, insert } of replacements) {
       const placed = currentStep(shared, at, shared.text.slice(at, end), insert)

@@ -1,6 +1,6 @@
 // Finds the ranges in which two versions of a text differ: from its history, or by comparing them.
 import { align } from './align.js'
-import { diff, stepIn } from './edits.js'
+import { CONTEXT, diff, stepIn } from './edits.js'
 import { withWholeLineBreaks, withWholeWords } from './words.js'
 
 /** @import { Deleted, Run } from './align.js' */
@@ -116,12 +116,18 @@ export const rangesBack = (history, revision = history.revision) => {
 }
 
 /** @type {(from: string, to: string, ranges: Range[]) => EditStep[]} */
-export const stepsOf = (from, to, ranges) =>
-  ranges.map(({ at, end, length }) => {
-    const step = stepIn(from, at, end, to.slice(at, at + length))
-    from = from.slice(0, at) + step.insert + from.slice(end)
-    return step
+export const stepsOf = (from, to, ranges) => {
+  let shift = 0
+  return ranges.map(({ at, end, length }) => {
+    // The earlier steps have made the text before `at` that of `to`.
+    const start = Math.max(0, at - CONTEXT)
+    const nearby = to.slice(start, at) + from.slice(at - shift, end - shift + CONTEXT)
+    const step = stepIn(nearby, at - start, end - start, to.slice(at, at + length))
+    const total = from.length + shift
+    shift += length - (end - at)
+    return { ...step, length: total, at }
   })
+}
 
 /**
  * The ranges of an edit of which only the result is known.

@@ -4,14 +4,18 @@
 // The history cuts the text into spans, each marked with the revisions that inserted and deleted
 // it. From those marks the text can be measured as any author saw it, even with several edits of
 // theirs in flight. A transform of plain offsets would allow only one.
-import { checkDeadline } from '../../common/deadline.js'
 import { fail } from '../../common/errors.js'
+import { COPIED, spend } from '../../common/work.js'
 
 /** @import { SharedText, TextChange } from '../../types/text.js' */
 /** @typedef {[length: number, added: number, ...removed: number[]]} Span */
 /**
- * @typedef {{ text: string, revision: number, edits: string[], spans: Span[] }} TextHistory `edits`
- *   are the latest ids, oldest first.
+ * @typedef {object} TextHistory
+ * @property {string} text
+ * @property {number} revision
+ * @property {string[]} edits The latest ids, oldest first.
+ * @property {Span[]} spans
+ * @property {[string, string]} [halves] The text up to the last step, and after it.
  */
 /**
  * @typedef {{ revision: number, seen: string[] }} Baseline What an author saw: a revision, and
@@ -94,6 +98,8 @@ const push = (spans, span) => {
  */
 export const revise = (shared, id) => {
   const { text, revision, edits, spans: old } = withHistory(shared)
+  // Also for the history's JSON, and for the one copy of the text that each edit needs.
+  spend(500 + 30 * old.length + text.length / COPIED)
   /** @param {number} mark */
   const isForgotten = (mark) => mark <= revision + 1 - HISTORY
   /** @type {Span[]} */
@@ -106,12 +112,24 @@ export const revise = (shared, id) => {
 }
 
 /**
+ * A part of the text. Slicing a string that was just concatenated copies all of it, which steps from
+ * left to right avoid through its halves.
+ * @type {(shared: TextHistory, start: number, end: number) => string}
+ */
+const sliceOf = ({ text, halves: [head, tail] = ['', text] }, start, end) => {
+  if (start >= head.length) return tail.slice(start - head.length, end - head.length)
+  if (start === 0 && end >= head.length) return head + tail.slice(0, end - head.length)
+  spend(text.length / COPIED)
+  return text.slice(start, end)
+}
+
+/**
  * Applies a step as part of the newest revision. Returns the result and the offset of the insertion
  * in it, or nothing if the history does not have the step's baseline.
  * @type {(shared: TextHistory, step: Step) => [TextHistory, number] | undefined}
  */
 export const splice = (shared, { revision: base, seen, length: total, at, remove, insert }) => {
-  checkDeadline()
+  spend(100 + 2 * (shared.spans.length + seen.length))
   const { revision, edits } = shared
   const oldest = revision - edits.length
   if (!(base >= oldest && base < revision)) return undefined
@@ -125,7 +143,7 @@ export const splice = (shared, { revision: base, seen, length: total, at, remove
   // over until `copied`.
   let [text, position, offset, copied, caret] = ['', 0, 0, 0, -1]
   const catchUp = () => {
-    text += shared.text.slice(copied, offset)
+    text += sliceOf(shared, copied, offset)
     copied = offset
   }
   // Directly after the character on its left, so that two people's words never interleave.
@@ -145,7 +163,7 @@ export const splice = (shared, { revision: base, seen, length: total, at, remove
         isSeen && position < end ? Math.min(rest, (position < at ? at : end) - position) : rest
       const isRemoved = isSeen && position >= at && position < end
       if (isRemoved && isInText) {
-        if (!remove.startsWith(shared.text.slice(offset, offset + length), position - at))
+        if (!remove.startsWith(sliceOf(shared, offset, offset + length), position - at))
           return undefined
         catchUp()
         copied += length
@@ -157,8 +175,9 @@ export const splice = (shared, { revision: base, seen, length: total, at, remove
     }
   }
   insertIfDue()
-  catchUp()
-  return position === total && end <= total ? [{ ...shared, text, spans }, caret] : undefined
+  if (position !== total || end > total) return undefined
+  const tail = sliceOf(shared, copied, offset)
+  return [{ ...shared, text: text + tail, spans, halves: [text, tail] }, caret]
 }
 
 /** @type {(shared: TextHistory, step: Step) => TextHistory} */

@@ -16,7 +16,7 @@ import {
   rememberKeys,
   scanLists,
   scanObjects,
-} from '../data/difference.js'
+} from '../../common/difference.js'
 import { enter, enterItem, idOf, isEqual, isLocal, sharedKeys } from '../data/scope.js'
 import { clone, isContainer, isSameKind, own } from '../data/values.js'
 

@@ -10,7 +10,7 @@
 // A value that does not fit its rule stays as it is. If such a value is not JSON, sending it fails
 // with an error that names its path.
 import { patchList, patchObject } from './copies.js'
-import { LARGE, differenceOf, keysOf } from './difference.js'
+import { LARGE, differenceOf, keysOf } from '../../common/difference.js'
 import { readParts, writeParts } from './parts.js'
 import { enter, isId, kindOf } from './scope.js'
 import { isContainer, isPlain, isSameKind, map } from './values.js'

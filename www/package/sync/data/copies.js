@@ -1,7 +1,8 @@
 // Makes a shallow copy of a list or object, with some of its parts changed.
-import { LARGE, keysOf, remember, rememberKeys } from './difference.js'
+import { LARGE, keysOf, remember, rememberKeys } from '../../common/difference.js'
+import { spend } from '../../common/work.js'
 
-/** @import { Difference } from './difference.js' */
+/** @import { Difference } from '../../common/difference.js' */
 
 /** Up to this many native splices are quicker than one loop over the list. */
 const MAX_SPLICES = 100
@@ -15,6 +16,7 @@ const MAX_SPLICES = 100
  */
 export const patchList = (list, { removed, added }, isSpare) => {
   const isInPlace = removed.size === added.size && [...added.keys()].every((i) => removed.has(i))
+  spend(list.length * (isInPlace ? 0.5 : Math.min(10, 0.5 * (removed.size + added.size))))
   if (!isInPlace && removed.size + added.size > MAX_SPLICES) {
     const kept = list.filter((_, i) => !removed.has(i)).values()
     const length = list.length - removed.size + added.size
@@ -50,6 +52,7 @@ const copyProperties = (object, keys) => {
  *   be in `changes`.
  */
 export const patchObject = (object, changes, keys = keysOf(object)) => {
+  spend(20 * keys.length)
   const copy = keys.length < LARGE ? { ...object } : copyProperties(object, keys)
   const [removed, added] = [new Map(), new Map()]
   let hasSameKeys = true

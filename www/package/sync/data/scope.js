@@ -1,5 +1,6 @@
 // A position in synced data: its path, and the patterns of `local` and `merge` that apply below it.
 import { fail } from '../../common/errors.js'
+import { spend } from '../../common/work.js'
 import { MAX_DEPTH, isPlain, isSameKind, own } from './values.js'
 
 /** @import { MergeRule } from '../../types/stores.js' */
@@ -40,14 +41,17 @@ const below = (patterns, key) =>
         .map(({ path, value }) => ({ path: path.slice(1), value }))
 
 /** @type {(scope: Scope, key: string | number) => Scope} */
-export const enter = (scope, key) => ({
-  key,
-  depth: scope.depth + 1,
-  parent: scope,
-  local: below(scope.local, key),
-  rules: below(scope.rules, key),
-  rule: scope.rules.find((rule) => rule.path.length === 1 && matches(rule, key))?.value,
-})
+export const enter = (scope, key) => {
+  spend(10)
+  return {
+    key,
+    depth: scope.depth + 1,
+    parent: scope,
+    local: below(scope.local, key),
+    rules: below(scope.rules, key),
+    rule: scope.rules.find((rule) => rule.path.length === 1 && matches(rule, key))?.value,
+  }
+}
 
 /**
  * The scope at a path from the root of the state.
@@ -71,8 +75,11 @@ export const isLocal = ({ local }, key) =>
  * The keys of an object that are neither local nor `undefined`.
  * @type {(object: Record<string, any>, scope: Scope) => string[]}
  */
-export const sharedKeys = (object, scope) =>
-  Object.keys(object).filter((key) => object[key] !== undefined && !isLocal(scope, key))
+export const sharedKeys = (object, scope) => {
+  const keys = Object.keys(object)
+  spend(keys.length * (keys.length < 64 ? 2 : 40))
+  return keys.filter((key) => object[key] !== undefined && !isLocal(scope, key))
+}
 
 /**
  * @param {unknown} value
@@ -117,6 +124,7 @@ export const isWhole = (value, scope) => {
   if (scope.rule === false || kindOf(scope) === 'whole') return true
   if (!Array.isArray(value)) return !isPlain(value)
   if (isKeyedByValue(scope) || kindOf(scope) === 'positional') return false
+  spend(value.length / 2)
   return value.some((item) => typeof item === 'number')
 }
 

@@ -1,7 +1,7 @@
 // Turns what a Vue or Svelte app passes to a document into plain data.
 import { MAX_DEPTH, isContainer, isSameKind, map } from './values.js'
 
-/** @import { differenceOf } from './difference.js' */
+/** @import { differenceOf } from '../../common/difference.js' */
 
 /**
  * Under this key, our proxies have a function that returns their plain data. It is a function

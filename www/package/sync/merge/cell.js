@@ -4,7 +4,8 @@
 // the value is read. So a change copies each list that it touches once, however many edits it has,
 // and visits only the items that it names.
 import { patchObject } from '../data/copies.js'
-import { keysOf } from '../data/difference.js'
+import { keysOf } from '../../common/difference.js'
+import { spend } from '../../common/work.js'
 import { enter, enterItem, idName, isId, kindOf } from '../data/scope.js'
 import { isPlain, own } from '../data/values.js'
 import { fingerprint } from './identity.js'
@@ -67,6 +68,7 @@ export class Cell {
    * @param {Ids} [ids]
    */
   constructor(parent, key, value, ids) {
+    spend(100)
     if (parent instanceof Cell) this.parent = parent
     else this.#scope = parent
     this.key = key
@@ -138,6 +140,7 @@ export class Cell {
 
   /** Called when this cell's value or place has changed. An item's scope depends on its id. */
   #clearScopes() {
+    spend(10)
     if (this.parent) this.#scope = undefined
     for (const child of this.#dependents?.splice(0) ?? [])
       if (child.parent === this) child.#clearScopes()
@@ -160,6 +163,7 @@ export class Cell {
 
   /** @returns {Path} */
   get path() {
+    spend(10)
     const { parent, key } = this
     if (!parent) return [`${key}`]
     const isSlot = parent.parent && parent.parent.#hasFreeSlot
@@ -179,6 +183,7 @@ export class Cell {
     const { parent, key } = this
     if (!parent) return true
     if (this.#attachment?.generation !== generation) {
+      spend(10)
       const child = parent.#items ? parent.item(key) : parent.#fields?.get(`${key}`)
       this.#attachment = { generation, isAttached: child === this && parent.isAttached }
     }
@@ -199,6 +204,7 @@ export class Cell {
    * @param {string} key
    */
   field(key) {
+    spend(10)
     const fields = (this.#fields ??= new Map())
     if (!fields.has(key))
       fields.set(key, new Cell(this, key, own(this.#value, key), own(this.#ids, key)))
@@ -301,6 +307,7 @@ export class Cell {
     if (!this.ids || typeof this.#value === 'string') return []
     if (!this.isList) return Object.keys(this.ids).map((key) => this.field(key))
     const { length } = this.read().values
+    spend(5 * length)
     /** @type {Ids[]} */
     const inner = Array.from(this.ids.items ?? [])
     return inner.flatMap((ids, i) => (ids && i < length ? this.at(i) : []))
@@ -356,6 +363,7 @@ export class Cell {
   #openList() {
     if (this.#items) return this.#items
     const list = (this.#list = openList(this.#value, this.#ids, this.scope))
+    spend(list.withoutId)
     this.#hasFreeSlot = list.withoutId > 0 && list.values.includes(null)
     return (this.#items = new ItemList(list.keys, (i) => {
       const { keys, values } = /** @type {KeyedList} */ (this.#list)
@@ -384,6 +392,7 @@ export class Cell {
   /** @type {(items: ItemList<Cell>, old: KeyedList) => void} */
   #refreshList(items, old) {
     const { placements, hasRepeats } = items
+    spend(100 + 100 * placements.length + old.values.length)
     this.#list = editedList(old, placements, this.scope, hasRepeats)
     const { values, keys, stored } = this.#list
     let inner = this.#ids?.items
@@ -400,6 +409,7 @@ export class Cell {
   /** @param {Map<string, Cell>} fields */
   #refreshObject(fields) {
     const all = [...fields]
+    spend(100 + 50 * all.length)
     this.#value = patchObject(
       this.#value,
       all.map(([key, { value }]) => [key, value]),

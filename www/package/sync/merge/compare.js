@@ -1,5 +1,5 @@
 // Turns the difference between two states of a store into edits.
-import { rememberKeys, scanObjects } from '../data/difference.js'
+import { rememberKeys, scanObjects } from '../../common/difference.js'
 import { placesOf } from '../data/order.js'
 import {
   enter,

@@ -1,4 +1,5 @@
 // A draft holds the synced data of a state while it is edited, and resolves paths in that data.
+import { spend } from '../../common/work.js'
 import { idName, patternsOf, scopeAt } from '../data/scope.js'
 import { META, getIn, own, setIn } from '../data/values.js'
 import { Cell } from './cell.js'
@@ -82,6 +83,7 @@ export class Draft {
    * @param {Path} path
    */
   trace(path) {
+    spend(10 * path.length)
     /** @type {(Cell | Miss)[]} */
     const trace = [this.root(`${path[0]}`)]
     /** @type {readonly Id[] | undefined} */

@@ -1,6 +1,6 @@
 // Cuts a list of records down to the items that a change has touched and their neighbors, like the
 // hunks of a text diff. Comparing the excerpts gives the same edits as comparing the lists.
-import { scanLists } from '../data/difference.js'
+import { scanLists } from '../../common/difference.js'
 import { isWhole } from '../data/scope.js'
 import { idKey } from './identity.js'
 

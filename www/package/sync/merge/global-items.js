@@ -1,6 +1,7 @@
 // Finds the item that has a global key (identity.js), wherever it is in a draft. A key can occur
 // twice, for example after an undo. Then the item that an edit has added last is found, or else the
 // last one in the data.
+import { spend } from '../../common/work.js'
 import { currentGeneration } from './cell.js'
 import { isGlobal, isMoved } from './identity.js'
 import { MAX_SEARCHES } from './search.js'
@@ -17,6 +18,7 @@ const searchFor = (key) => {
   const hits = new Set()
   /** @type {(ids: any) => boolean} */
   const contains = (ids) => {
+    spend(10 + (ids.length ?? 0))
     if (Array.isArray(ids))
       return typeof ids[0] === 'object' ? ids.some(mentions) : ids.includes(key)
     // `for...in` avoids a copy of the values. There can be many, because each item with an edited
@@ -110,6 +112,7 @@ export class GlobalItems {
     if (!copy?.parent) return copy && this.#roots.get(copy)
     const known = this.#originals.get(copy)
     if (known?.generation === currentGeneration()) return known.cell
+    spend(20)
     const parent = this.#inDraft(copy.parent)
     let cell
     if (copy.parent.isList) cell = parent?.isList ? parent.item(copy.key) : undefined

@@ -1,7 +1,7 @@
 // Counts how often each id occurs in the lists of the synced data, because only a unique id shows
 // that an item has moved. The counts are updated from the difference between one state and the
 // next.
-import { differenceOf } from '../data/difference.js'
+import { differenceOf } from '../../common/difference.js'
 import { enter, enterItem, idOf, isLocal, isWhole, toShared } from '../data/scope.js'
 import { MAX_DEPTH, isContainer, isPlain, isSameKind, own } from '../data/values.js'
 

@@ -10,7 +10,8 @@
 //
 // The first three follow from the data, so a list that nobody has edited stores no keys, and two
 // pages that start with the same defaults agree on them.
-import { checkDeadline } from '../../common/deadline.js'
+import { LARGE } from '../../common/difference.js'
+import { COPIED, spend } from '../../common/work.js'
 import { idOf, kindOf } from '../data/scope.js'
 import { isPlain } from '../data/values.js'
 
@@ -36,15 +37,31 @@ export const isMoved = (key) => startsWith(key, MOVED)
 export const isGlobal = (key) => startsWith(key, ADDED) || isMoved(key)
 
 /**
+ * A copy with sorted keys. That is three times as fast as a replacer of `JSON.stringify`.
+ * @type {(value: any) => unknown}
+ */
+const sorted = (value) => {
+  if (Array.isArray(value)) {
+    spend(20 + 2 * value.length)
+    return value.map(sorted)
+  }
+  if (!isPlain(value)) return value
+  const keys = Object.keys(value)
+  spend(30 + keys.length * (keys.length < LARGE ? 10 : 200))
+  const copy = Object.hasOwn(value, '__proto__') ? Object.create(null) : {}
+  for (const key of keys.sort()) copy[key] = sorted(value[key])
+  return copy
+}
+
+/**
  * JSON that does not depend on the order of keys.
  * @param {unknown} value
  */
-export const canonical = (value) =>
-  JSON.stringify(value, (_, part) =>
-    isPlain(part)
-      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : part,
-  ) ?? ''
+export const canonical = (value) => {
+  const json = JSON.stringify(sorted(value)) ?? ''
+  spend(30 + json.length / 2)
+  return json
+}
 
 /** @param {string} text */
 const hash = (text) => {
@@ -72,8 +89,8 @@ const [MAX_RECENT, LONG] = [4, 256]
  * @param {unknown} value
  */
 export const fingerprint = (value) => {
-  checkDeadline()
   if (typeof value !== 'string' || value.length < LONG) return hash(canonical(value))
+  spend(value.length / COPIED)
   const known = recent.find(([text]) => text === value)
   if (known) return known[1]
   if (recent.unshift([value, hash(canonical(value))]) > MAX_RECENT) recent.pop()

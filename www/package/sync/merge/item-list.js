@@ -1,6 +1,7 @@
 // The order of a list's items while it is edited. An item gets an entry when it is asked for, so
 // that a small change costs little in a long list. Entries are linked, so that a change which
 // removes or inserts many items takes linear time.
+import { spend } from '../../common/work.js'
 import { isMoved } from './identity.js'
 import { Search } from './search.js'
 
@@ -59,6 +60,7 @@ export class ItemList {
 
   /** @returns {Item[]} */
   get array() {
+    spend(20 * this.length)
     const items = []
     for (let entry = this.#after(this.#open(-1)); entry.item; entry = this.#after(entry))
       items.push(entry.item)
@@ -111,6 +113,7 @@ export class ItemList {
     for (const center of [start, end, ...items.map((item) => this.#entryOf(item))]) {
       for (let step = 0, left = center, right = center; step <= radius; step++) {
         found.add(left).add(right)
+        spend(50)
         if (left !== start) left = this.#before(left)
         if (right !== end) right = this.#after(right)
       }
@@ -219,6 +222,7 @@ export class ItemList {
       let [next, count] = [this.#after(first), 0]
       for (; next.index === undefined; next = this.#after(next))
         ranks.set(next, first.index + ++count / (this.length + 1))
+      spend(10 * count)
     }
     return entry.index ?? Number(ranks.get(entry))
   }

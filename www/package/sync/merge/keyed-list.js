@@ -1,7 +1,8 @@
 // One version of a list with the keys of its items, and the functions that derive the next version
 // without visiting every item.
 import { patchList } from '../data/copies.js'
-import { remember } from '../data/difference.js'
+import { remember } from '../../common/difference.js'
+import { spend } from '../../common/work.js'
 import { idName, kindOf } from '../data/scope.js'
 import { deriveKeys, idKey } from './identity.js'
 
@@ -44,6 +45,7 @@ const count = (list, value, key, scope, by) => {
 
 /** @type {(values: unknown[], keys: Id[], stored: Id[] | undefined, scope: Scope) => KeyedList} */
 const countAll = (values, keys, stored, scope) => {
+  spend(25 * values.length)
   const list = { values, keys, stored, rule: ruleOf(scope), withoutId: 0, withOtherKey: 0 }
   values.forEach((value, i) => count(list, value, keys[i], scope, 1))
   return list

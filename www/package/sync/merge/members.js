@@ -1,5 +1,6 @@
 // Finds the items of a list by their value, where strings and numbers are their own ids. It sees
 // the values as they were at the first lookup of a change, and later insertions and removals.
+import { spend } from '../../common/work.js'
 import { Search } from './search.js'
 
 /** @import { Id } from '../data/scope.js' */
@@ -20,6 +21,7 @@ export class Members {
    * @param {(key: Id) => Item | undefined} itemOf
    */
   constructor({ values, keys }, itemOf) {
+    spend(2 * values.length)
     this.#keys = keys
     this.#search = new Search([...values].reverse())
     this.#itemOf = itemOf

@@ -3,7 +3,7 @@
 //
 // Because all nodes apply the edits in the same order, the rules for moves are short: the last move
 // of an item wins, and a move into the item itself is skipped.
-import { checkDeadline } from '../../common/deadline.js'
+import { spend } from '../../common/work.js'
 import { placesOf, reorder } from '../data/order.js'
 import { isEqual, isWhole, kindOf } from '../data/scope.js'
 import { Cell } from './cell.js'
@@ -172,7 +172,6 @@ export class Editor {
    * @returns {Outcome}
    */
   apply(edit) {
-    checkDeadline()
     const cell = this.#draft.locate(edit.path)
     if (!(cell instanceof Cell)) return cell
     if (edit.op === 'set') return this.#set(cell, edit)
@@ -277,6 +276,7 @@ export class Editor {
     const anchors = itemsOf(fitting.flatMap(({ after, before }) => [after, before]))
     // An excerpt with more neighbors than moving items gives the same result as the whole list.
     const old = list.around([...moving, ...anchors], moving.length + 1).map(({ key }) => key)
+    spend(100 * old.length)
     const items = itemsOf(reorder(old, fitting))
     if (items.some(({ key }, i) => key !== old[i])) {
       list.reorder(items, new Set(moving))
@@ -327,7 +327,7 @@ export class Editor {
    * @type {(cell: Cell, other: Cell, isGuarded: boolean) => Outcome}
    */
   #merge(cell, other, isGuarded) {
-    checkDeadline()
+    spend(20)
     if (!isMergeable(cell, other)) {
       if (isEqual(cell.value, other.value)) return 'applied'
       if (isText(cell) && cell.value) return other.value ? 'mismatch' : 'applied'

@@ -5,7 +5,6 @@
 // Padding is a `null`, or a row of nothing else, that is appended before a value. The judge
 // recognizes it in any page's edit (`fitPadding`). Pages of 0.5.0 send it in guarded edits of their
 // own, which their journals may still hold (`isOnlyPadding`).
-import { checkDeadline } from '../../common/deadline.js'
 import { idName, isWhole } from '../data/scope.js'
 import { map, own } from '../data/values.js'
 import { Cell } from './cell.js'
@@ -89,7 +88,6 @@ class Fitting {
    * @type {(existing: Cell | undefined, added: Cell, isPadding?: boolean) => unknown}
    */
   fit(existing, added, isPadding = false) {
-    checkDeadline()
     const { value, ids } = added
     if (!existing) return value
     if (existing.value === null) {

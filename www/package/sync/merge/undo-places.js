@@ -2,7 +2,7 @@
 // knows only an item's two direct neighbors, and appends the item if both are gone. So an undo also
 // names the neighbors further away, in `near`. The judge picks the gap that fits those that are
 // still there, and commits that as an ordinary place.
-import { checkDeadline } from '../../common/deadline.js'
+import { spend } from '../../common/work.js'
 import { isId } from '../data/scope.js'
 import { Draft } from './draft.js'
 import { Editor, finderFor, placeOf } from './operations.js'
@@ -96,11 +96,10 @@ const bestCut = (neighbors, earlier) => {
  * @type {(list: Cell, place: Required<HintedPlace>, moving: Set<unknown>) => Place}
  */
 const bestPlace = (list, { after, before, near }, moving) => {
-  checkDeadline()
   const find = finderFor(list)
   /** @type {(item: Cell | undefined, direction: Direction) => Cell | undefined} */
   const skipMoving = (item, direction) => {
-    while (item && moving.has(item)) item = item[direction]
+    for (; item && moving.has(item); item = item[direction]) spend(10)
     return item
   }
   /** @param {Cell} [item] */

@@ -108,7 +108,7 @@ export const expandShared = (options) => {
   if (twice) throw invalid(`\`${twice}\` is both in \`shared\` and beside it: keep one`)
   const { validate = shared.validate, migrate = shared.migrate } = rest
   checkDocument({ ...shared, validate, migrate })
-  const { initial = {}, version, maxActionBytes } = shared
+  const { initial = {}, version, maxActionBytes, maxStateBytes } = shared
   const methods = map({ ...shared.methods, ...rest.methods }, (method, name) =>
     Object.hasOwn(shared.methods ?? {}, name) ? method : undeclared(`${name}`, method),
   )
@@ -118,6 +118,12 @@ export const expandShared = (options) => {
   )
   if (Object.keys(methods).length > 0 || shared.methodsOnly)
     model.defaults = inAppTerms(() => storedDefaults(model, defaultsOf(initial)))
-  const all = /** @type {StoreOptions} */ ({ version, maxActionBytes, ...rest, ...rules })
+  const all = /** @type {StoreOptions} */ ({
+    version,
+    maxActionBytes,
+    maxStateBytes,
+    ...rest,
+    ...rules,
+  })
   return /** @type {any} */ (nodeOptions(model, all, {}))
 }

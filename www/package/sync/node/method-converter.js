@@ -6,7 +6,7 @@
 // change, so all calls share it.
 import { isConversion, unwrap, wrap } from '../data/converter.js'
 import { patchList } from '../data/copies.js'
-import { LARGE, keysOf, scanLists } from '../data/difference.js'
+import { LARGE, keysOf, scanLists } from '../../common/difference.js'
 import { enter, kindOf } from '../data/scope.js'
 import { isContainer, isPlain, isSameKind, isSameList, map } from '../data/values.js'
 
