@@ -28,6 +28,7 @@ const CONTESTS = {
   server: [700, 200],
   services: [100, 10],
   wakeups: [300, 60],
+  costly: [900, 60],
   redux: [180, 40],
   editor: [900, 120],
   'first-page': [420, 60],

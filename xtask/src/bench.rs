@@ -40,10 +40,8 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     if needs(options, "services") || needs(options, "wakeups") {
         programs::require(&["postgres", "redis", "openssl"])?;
     }
-    if ["editor", "edits", "first-page", "network", "relay", "server", "services", "wakeups"]
-        .iter()
-        .any(|contest| needs(options, contest))
-    {
+    let with_relay = "costly editor edits first-page network relay server services wakeups";
+    if with_relay.split(' ').any(|contest| needs(options, contest)) {
         // Optimized, because its own speed is measured as well.
         step("building the relay");
         run(cargo(["build", "--release", "-p", "conflux-relay"]))?;

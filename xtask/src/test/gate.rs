@@ -36,6 +36,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/access.test.mjs",
     "tests/relay/backend-client.test.mjs",
     "tests/relay/capacity.test.mjs",
+    "tests/relay/full-rooms.test.mjs",
     "tests/relay/closed.test.mjs",
     "tests/relay/many-documents.test.mjs",
     "tests/relay/private.test.mjs",
@@ -80,6 +81,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/private.test.mjs",
     "tests/node/merge-format.test.mjs",
     "tests/node/change-cost.test.mjs",
+    "tests/node/state-limit.test.mjs",
     // The package's entries and layout, the linter, file names, and the docs' links and claims.
     "tests/node/entries.test.mjs",
     "tests/node/eslint.test.mjs",
