@@ -77,6 +77,49 @@ it('compacts again what was deleted during a compaction', async (t) => {
   assert.ok(storedSize(ann) < 1.5 * sizeOf(ann), `${storedSize(ann)} bytes`)
 })
 
+it('drops a tenth of a large document while two users type, and then stops asking', async (t) => {
+  warnings(t)
+  const [ann, bob] = [open(t, SMALL), open(t, SMALL)]
+  const random = new Random(1)
+  for (let i = 0; i < 30; i++) ann.text.insert(0, image(random, 6000))
+  await sync(ann, bob)
+  const [before, fields] = [storedSize(ann), new Set()]
+  let requests = 0
+  ann.node.on('commit', ({ action }) => {
+    for (const field of Object.keys(action ?? {})) fields.add(field)
+    if (action?.part) requests++
+  })
+  const type = async (keys) => {
+    for (let key = 0; key < keys; key++) {
+      for (const { text } of [ann, bob]) text.insert(0, 'x')
+      await ann.node.read()
+    }
+  }
+  ann.text.delete(50_000, 18_000)
+  await type(20)
+  await sync(ann, bob)
+  assert.ok(storedSize(bob) < 0.92 * before, `${storedSize(bob)} of ${before} bytes`)
+  requests = 0
+  await type(5)
+  await sync(ann, bob)
+  assert.deepEqual([requests, bob.text.length], [0, 162_050])
+  assert.ok(`${entry.toDoc(bob.node.getState()).getText()}` === `${ann.text}`)
+  // The reducers of earlier releases know no others.
+  assert.deepEqual([...fields].sort(), ['clocks', 'compact', 'part', 'update'])
+})
+
+it('drops the entry of a map that a concurrent write has replaced', async (t) => {
+  warnings(t)
+  const [ann, bob] = [open(t, SMALL), open(t, SMALL)]
+  await sync(ann, bob)
+  for (const { doc } of [ann, bob]) doc.getMap('images').set('cover', 'x'.repeat(100_000))
+  await sync(ann, bob)
+  ann.text.insert(0, '.')
+  await sync(ann, bob)
+  assert.ok(storedSize(ann) < 1.5 * sizeOf(ann), `${storedSize(ann)} bytes`)
+  assert.equal(entry.toDoc(ann.node.getState()).getMap('images').get('cover').length, 100_000)
+})
+
 it('does not send a large document again that has nothing to drop', async (t) => {
   warnings(t)
   const ann = open(t, SMALL)
@@ -110,7 +153,7 @@ it('keeps the old versions of a document with `gc: false`, also if the judge has
     assert.equal(Y.createDocFromSnapshot(doc, version).getText().toString(), draft)
 })
 
-it('removes the parts of a rejected update from the state at the retry', async (t) => {
+it('removes the parts of a rejected update from the state', async (t) => {
   warnings(t)
   const { edit } = entry.yjsOptions().methods
   let isLocked = true
@@ -123,7 +166,7 @@ it('removes the parts of a rejected update from the state at the retry', async (
   ann.text.insert(0, 'x'.repeat(50_000))
   await next(ann, 'rejected')
   await sync(ann)
-  assert.equal(Object.keys(ann.node.getState().uploads).length, 1)
+  assert.deepEqual(ann.node.getState().uploads, {})
   isLocked = false
   ann.retry()
   await sync(ann)

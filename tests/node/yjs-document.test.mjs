@@ -104,9 +104,24 @@ it('takes edits beyond the size of an action, and leaves no unfinished compactio
   ann.text.delete(0, 50_000)
   await sync(ann)
   assert.deepEqual([storedText(board).length, board.getState().body.uploads], [46_000, {}])
+  assert.ok(JSON.stringify(board.getState()).length < 1.4 * 46_000)
   ann.text.delete(0, 45_000)
   await sync(ann)
   assert.ok(JSON.stringify(board.getState()).length < 3000)
+})
+
+it('merges the keystrokes in a document that is larger than an action', async (t) => {
+  const board = openBoard(t, 'ann', { maxActionBytes: 30_000 })
+  const ann = bind(t, board)
+  await next(ann, 'synced')
+  for (let pastes = 0; pastes < 8; pastes++) ann.text.insert(0, noise(8000))
+  for (let keys = 0; keys < 300; keys++) {
+    await ann.node.settled()
+    ann.text.insert(keys, 'y')
+  }
+  await sync(ann)
+  assert.ok(board.getState().body.updates.length < 150)
+  assert.ok(storedText(board) === `${ann.text}`)
 })
 
 it('rejects no keystroke whose compaction nearly fills an action', async (t) => {

@@ -31,6 +31,8 @@ export const isolate = (node) => {
     [Symbol.for('conflux.provisional')]: provisional,
     [STATE_LIMIT]: host.stateLimit,
     status: () => (status ??= context.completeStatus(JSON.parse(json))),
+    // For an add-on that reads the node's options, or calls it once the method has returned.
+    [Symbol.for('conflux.node')]: node,
     [Symbol.for('conflux.context')]: undefined,
   }
   /** @param {string | symbol} name */

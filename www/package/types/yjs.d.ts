@@ -25,8 +25,8 @@ export type StoredDoc =
     }
 
 /**
- * What a perform carries: an update in base64, or a part of a large one. Pass it to
- * `prepareUpdate`.
+ * What a perform carries: an update in base64, a part of a large one, or a request for a
+ * compaction. Pass it to `prepareUpdate`.
  */
 export type YjsEdit =
   | string
@@ -39,9 +39,12 @@ export type YjsEdit =
       gc?: boolean
       /** It is the document's `initialContent`. */
       isInitial?: boolean
+      /** It deletes more than it adds, so a full room accepts it. */
+      isRemoval?: boolean
       /** The earlier parts are to be dropped. */
       isCancelled?: boolean
     }
+  | { compact: true }
 
 /** What an action carries. Pass it to `storeUpdate`. */
 export type YjsChange = {
@@ -49,6 +52,7 @@ export type YjsChange = {
   part?: { id: string; data: string; isLast: boolean; time: number }
   clocks?: Record<string, number>
   compact?: { count: number; update?: string; size?: number; expired: string[] }
+  replace?: { at: number; count: number; updates: string[] }
 }
 
 /**

@@ -1,17 +1,21 @@
-// Replaces a document's stored updates by one, which drops deleted content.
+// Decides when and how the judge compacts a document's stored updates, which drops deleted content.
 //
-// The judge does that along with an edit whenever the log has grown by a third. A method returns one
-// action, so a document that is larger than an action takes many: the page that has edited it keeps
-// asking (`NO_CHANGE`), and each answer is the next part. That page also asks after a large
-// deletion, whose size the judge cannot see without loading the document.
-import * as Y from 'yjs'
+// A small log becomes one update, along with an edit, whenever it has grown by a third. A large one
+// takes many actions (compaction-steps.js), and a method returns only one, so a page keeps asking
+// (compactor.js).
 import { contextOf, hostOf } from '../../common/host-of.js'
 import { maxActionBytes } from '../../common/limits.js'
-import { MAX_PART, NO_CHANGE, fromDoc, keepsDeleted, load, sizeOf } from './stored.js'
+import { RESERVE, useReserve } from '../../common/reserve.js'
+import { toBase64 } from './base64.js'
+import { MIN_GAIN, SLOT_SIZE, jobIdOf, stepsOf, uploadsOfCompaction } from './compaction-steps.js'
+import { deletedIn, rewrite } from './rewrite.js'
+import { MAX_PART, NO_CHANGE, keepsDeleted, sizeOf } from './stored.js'
 
 /** @import { Judge } from '../../api/context.js' */
 /** @import { YjsChange } from '../../types/yjs.js' */
+/** @import { Job } from './compaction-steps.js' */
 /** @import { Log } from './stored.js' */
+/** @typedef {{ job: Job, steps: Generator<YjsChange>, size: number }} Running */
 
 /**
  * The log is compacted when the later updates are this large in proportion to the document, so the
@@ -20,10 +24,12 @@ import { MAX_PART, NO_CHANGE, fromDoc, keepsDeleted, load, sizeOf } from './stor
 const GROWTH = 0.35
 /** And at least this large, in characters. */
 const MIN_TAIL = 2000
-/** Deleted content is dropped when it takes this share of the log, and so many characters. */
-const [DELETED_SHARE, MIN_DELETED] = [0.25, 16_000]
-/** A requested compaction must save this share of the log. */
-const MIN_GAIN = 0.15
+/** A page does not ask for a compaction that would save fewer characters. */
+export const MIN_REQUESTED = 16_000
+/** A larger log would hold a server's thread for too long, so it is compacted in steps. */
+const MAX_AT_ONCE = 2 ** 20
+/** The size of the action that merges the newest updates of a large log with `createShared`. */
+const MAX_TAIL_ACTION = 64_000
 /**
  * So many small updates stay as they are. A page that has seen one of them need not apply the
  * compacted ones again.
@@ -31,164 +37,195 @@ const MIN_GAIN = 0.15
 const RECENT = 10
 /** An unfinished upload is dropped after this time, in ms. Its session has been closed by then. */
 const MAX_UPLOAD_TIME = 8 * 86_400_000
+/** The judge forgets a compaction that no page has continued for this time, in ms. */
+const MAX_PAUSE = 60_000
 /** What an action needs besides its updates, in bytes. */
 const OVERHEAD = 2000
 /** The same with `createShared`, whose action repeats the recent updates, each with its path. */
 const SHARED_OVERHEAD = 6000
 /** That action also names each update that it removes, in about this many bytes at most. */
 const REMOVAL_SIZE = 20
-/** The id of a compaction's upload is this and the number of updates that it replaces. */
-const PREFIX = 'compact-'
 
 /**
- * The compaction that each judge is sending in parts, so that it is computed only once.
- * @type {WeakMap<object, { updates: string[], text: string }>}
+ * The compactions of each judge, by their id.
+ * @type {WeakMap<object, Map<string | undefined, Running>>}
  */
-const sending = new WeakMap()
+const running = new WeakMap()
 
-/** @type {(updates: string[], keeps: boolean) => string} */
-const merge = (updates, keeps) => fromDoc(load(updates, new Y.Doc({ gc: !keeps })))
+/**
+ * On a server, a method's `this` only stands in for the node (server/isolate.js).
+ * @type {(node: Judge) => Judge}
+ */
+const realNode = (node) => Reflect.get(node, Symbol.for('conflux.node')) ?? node
+
+/** @param {Judge} node */
+const maxBytesOf = (node) => maxActionBytes(realNode(node))
 
 /**
  * Whether this is a method of `createShared`. Its action is the difference between two states, so
  * the one for an upload's last part contains all parts.
  * @param {Judge} node
  */
-const isInShared = (node) => Boolean(hostOf(node)?.machine.hooks.isDocument)
+const isInShared = (node) => Boolean(hostOf(realNode(node))?.machine.hooks.isDocument)
 
-/** @type {(node: Judge, log: Log, change: YjsChange) => number} */
-const overheadOf = (node, { updates, uploads }, { part }) => {
-  if (!isInShared(node)) return OVERHEAD
-  const earlierParts = uploads[part?.id ?? '']?.parts ?? []
-  return SHARED_OVERHEAD + REMOVAL_SIZE * updates.length + sizeOf(earlierParts)
+/**
+ * The bytes that are left for a compaction in the action of a change.
+ * @type {(node: Judge, log: Log, change: YjsChange) => number}
+ */
+const spaceBeside = (node, { uploads }, change) => {
+  const earlierParts = uploads[change.part?.id ?? '']?.parts ?? []
+  const overhead = isInShared(node) ? SHARED_OVERHEAD + sizeOf(earlierParts) : OVERHEAD
+  return maxBytesOf(node) - JSON.stringify(change).length - overhead
 }
 
 /**
- * The id of a compaction that is under way.
+ * Whether an update that replaces the log fits beside a change.
+ * @type {(node: Judge, log: Log, change: YjsChange, update: string) => boolean}
+ */
+const fits = (node, log, change, update) => {
+  const removals = isInShared(node) ? REMOVAL_SIZE * log.updates.length : 0
+  return update.length + removals < spaceBeside(node, log, change)
+}
+
+/** @type {(node: Judge, log: Log) => boolean} */
+const isLarge = (node, { updates }) => sizeOf(updates) > Math.min(MAX_AT_ONCE, 2 * maxBytesOf(node))
+
+/** @type {(updates: string[], keeps: boolean) => string} */
+const merge = (updates, keeps) => toBase64(rewrite(updates, keeps ? undefined : deletedIn(updates)))
+
+/** @param {Log} log */
+export const isUnfinished = (log) => uploadsOfCompaction(log).length > 0
+
+/**
+ * Whether a log that the judge cannot compact along with an edit is due.
  * @param {Log} log
  */
-export const unfinished = ({ uploads }) => Object.keys(uploads).find((id) => id.startsWith(PREFIX))
+export const hasGrown = ({ updates, size }) =>
+  size !== undefined && sizeOf(updates) > (1 + GROWTH) * size + MIN_REQUESTED
 
 /** @type {(node: Judge, log: Log) => string[]} */
 const expiredOf = (node, { uploads }) =>
   Object.keys(uploads).filter((id) => node.now - uploads[id].time > MAX_UPLOAD_TIME)
 
 /**
+ * Lets a change exceed the limit of a full room. A compaction stores an update twice for a while, and
+ * that update may be the whole document.
+ * @type {(node: Judge, isCompacting: boolean) => void}
+ */
+export const allowRemoval = (node, isCompacting) =>
+  useReserve(node, isCompacting ? 2 * RESERVE : RESERVE)
+
+/**
  * Newcomers download the last snapshot, which has the deleted content. The next one would take long,
  * because a large state is rarely checked.
- * @type {(node: Judge, replaced: string[], text: string) => void}
+ * @type {(node: Judge, before: number, after: number) => void}
  */
-const snapshotIfShrunk = (node, replaced, text) => {
-  if (sizeOf(replaced) > 2 * text.length + MAX_PART)
-    queueMicrotask(() => contextOf(node)?.core.wantSnapshot())
+const snapshotIfShrunk = (node, before, after) => {
+  if (before > 2 * after + MAX_PART)
+    queueMicrotask(() => contextOf(realNode(node))?.core.wantSnapshot())
 }
 
 /**
- * The change that only removes an upload.
- * @type {(log: Log, id: string) => YjsChange}
+ * Merges the newest updates of a large log. Later, each keystroke would leave an empty update behind
+ * (`replaceInPlace`).
+ * @type {(updates: string[], space: number) => YjsChange}
  */
-export const dropUpload = (log, id) => ({
-  update: NO_CHANGE,
-  compact: { count: 0, size: log.size ?? sizeOf(log.updates), expired: [id] },
-})
+const mergeTail = (updates, space) => {
+  let at = updates.length
+  while (at > 0 && (space -= updates[at - 1].length + SLOT_SIZE) > 0) at--
+  const merged = updates.slice(at, -RECENT)
+  if (merged.length < 2) return {}
+  return { replace: { at, count: merged.length, updates: [merge(merged, true)] } }
+}
 
 /**
- * Adds a compaction to an edit's change, if the log has grown enough. Of a document that does not
- * fit into the action, it notes the size.
+ * Adds a compaction to an edit's change, if the log has grown enough. Of a document that is too large
+ * for that, it notes the size.
  * @type {(node: Judge, log: Log, change: YjsChange) => YjsChange}
  */
 export const compactIfDue = (node, log, change) => {
   const { updates, tail, size = updates[0]?.length ?? 0 } = log
-  if (tail <= Math.max(MIN_TAIL, GROWTH * size)) return change
+  if (tail <= MIN_TAIL) return change
+  const expired = expiredOf(node, log)
+  const noted = { ...change, compact: { count: 0, size, expired } }
+  if (isInShared(node) && isLarge(node, log)) {
+    const space = Math.min(MAX_TAIL_ACTION, spaceBeside(node, log, change))
+    // A keystroke's update is about a seventh of what it takes in that action.
+    if (tail <= space / 8 || isUnfinished(log)) return change
+    return { ...noted, ...mergeTail(updates, space) }
+  }
+  if (tail <= GROWTH * size) return change
+  if (isLarge(node, log)) return noted
   const isSmall = sizeOf(updates.slice(-RECENT)) < MIN_TAIL / 2
   const count = isSmall ? Math.max(1, updates.length - RECENT) : updates.length
   const keeps = keepsDeleted(log) || keepsDeleted({ ...log, clocks: change.clocks })
-  const [update, expired] = [merge(updates.slice(0, count), keeps), expiredOf(node, log)]
-  const room = maxActionBytes(node) - JSON.stringify(change).length - overheadOf(node, log, change)
-  const compact =
-    update.length < room
-      ? { count, update, expired: expired.concat(unfinished(log) ?? []) }
-      : { count: 0, size: update.length + sizeOf(updates.slice(count)), expired }
+  const update = merge(updates.slice(0, count), keeps)
+  const compact = fits(node, log, change, update)
+    ? { count, update, expired: expired.concat(uploadsOfCompaction(log)) }
+    : { count: 0, size: update.length + sizeOf(updates.slice(count)), expired }
   return { ...change, compact }
 }
 
 /**
- * The next part of a compaction. The last one appends it, and removes the updates that it replaces.
- * @type {(node: Judge, log: Log, id: string) => YjsChange}
+ * The change that ends a compaction.
+ * @type {(node: Judge, log: Log, result: { count: number, update?: string, size?: number }) => YjsChange}
  */
-const nextPart = (node, log, id) => {
-  const count = Number(id.slice(PREFIX.length))
-  const [updates, parts] = [log.updates.slice(0, count), log.uploads[id]?.parts ?? []]
-  const known = sending.get(node)
-  const isKnown =
-    known?.updates.length === count && updates.every((it, i) => it === known.updates[i])
-  const text = isKnown ? known.text : merge(updates, keepsDeleted(log))
-  let at = 0
-  for (const part of parts) {
-    // Another judge has begun it, with another version of Yjs.
-    if (!text.startsWith(part, at)) return dropUpload(log, id)
-    at += part.length
-  }
-  const end = at + Math.min(MAX_PART, Math.floor(maxActionBytes(node) / 2))
-  const part = { id, data: text.slice(at, end), isLast: end >= text.length, time: node.now }
-  if (!part.isLast) {
-    sending.set(node, { updates, text })
-    return { part }
-  }
-  sending.delete(node)
-  snapshotIfShrunk(node, updates, text)
-  return { part, compact: { count, update: NO_CHANGE, expired: expiredOf(node, log) } }
+const ending = (node, log, result) => ({
+  update: NO_CHANGE,
+  compact: { ...result, expired: expiredOf(node, log).concat(uploadsOfCompaction(log)) },
+})
+
+/**
+ * Compacts a log in one action, if that is possible.
+ * @type {(node: Judge, log: Log) => YjsChange | undefined}
+ */
+const compactAtOnce = (node, log) => {
+  if (isLarge(node, log)) return undefined
+  const [update, size] = [merge(log.updates, keepsDeleted(log)), sizeOf(log.updates)]
+  if (update.length > (1 - MIN_GAIN) * size) return ending(node, log, { count: 0, size })
+  if (!fits(node, log, {}, update)) return undefined
+  snapshotIfShrunk(node, size, update.length)
+  return ending(node, log, { count: log.updates.length, update })
 }
 
-/** @type {(node: Judge, log: Log) => YjsChange} */
-export const compactOnRequest = (node, log) => {
-  const id = unfinished(log)
-  if (id) return nextPart(node, log, id)
-  const { updates } = log
-  const [text, expired] = [merge(updates, keepsDeleted(log)), expiredOf(node, log)]
-  if (text.length > (1 - MIN_GAIN) * sizeOf(updates))
-    return { update: NO_CHANGE, compact: { count: 0, size: text.length, expired } }
-  if (text.length < maxActionBytes(node) - overheadOf(node, log, {})) {
-    snapshotIfShrunk(node, updates, text)
-    return { update: NO_CHANGE, compact: { count: updates.length, update: text, expired } }
+/** @type {(node: Judge, log: Log) => Running} */
+const start = (node, log) => {
+  const { performId: id, now } = node
+  const job = { id, maxBytes: maxBytesOf(node), isInShared: isInShared(node), log, now }
+  return { job, steps: stepsOf(job), size: sizeOf(log.updates) }
+}
+
+/** @type {(node: Judge, log: Log, isNew: boolean) => YjsChange} */
+const nextStep = (node, log, isNew) => {
+  const host = hostOf(realNode(node)) ?? node
+  /** @type {Map<string | undefined, Running>} */
+  const jobs = running.get(host) ?? new Map()
+  running.set(host, jobs)
+  const current = (!isNew && jobs.get(jobIdOf(log))) || start(node, log)
+  // Before the step, because a server may interrupt it, and the generator could not go on.
+  jobs.delete(jobIdOf(log))
+  for (const [id, { job }] of jobs) if (node.now - job.now > MAX_PAUSE) jobs.delete(id)
+  Object.assign(current.job, { log, now: node.now })
+  const { done, value } = current.steps.next()
+  if (!done) {
+    jobs.set(current.job.id, current)
+    return value
   }
-  // The last part would be rejected, and the others would stay in the state.
-  if (isInShared(node))
-    return { update: NO_CHANGE, compact: { count: 0, size: sizeOf(updates), expired } }
-  sending.set(node, { updates, text })
-  return nextPart(node, log, PREFIX + updates.length)
+  const size = sizeOf(log.updates)
+  snapshotIfShrunk(node, current.size, size)
+  return compactAtOnce(node, log) ?? ending(node, log, { count: 0, size })
 }
 
 /**
- * About how many characters of a log the content takes that a transaction has deleted. Call it
- * before Yjs collects that content.
- * @param {Y.Transaction} transaction
- */
-export const deletedBy = (transaction) => {
-  if (transaction.deleteSet.clients.size === 0) return 0
-  const encoder = new Y.UpdateEncoderV1()
-  Y.iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {
-    if (struct instanceof Y.Item && !(struct.content instanceof Y.ContentDeleted))
-      struct.write(encoder, 0)
-  })
-  return (4 / 3) * encoder.toUint8Array().length
-}
-
-/**
- * Whether a page should ask for a compaction.
+ * @param {Judge} node
  * @param {Log} log
- * @param {number} deleted The sum of `deletedBy` since it has last asked.
+ * @param {boolean} isNew Starts a compaction. Other requests continue one, or start one that is due:
+ *   when several pages ask, some of their requests arrive after the last step.
+ * @returns {YjsChange}
  */
-export const needsCompaction = (log, deleted) => {
-  const { updates, size } = log
-  const hasGrown = size !== undefined && sizeOf(updates) > (1 + GROWTH) * size + MIN_DELETED
-  const hasShrunk = deleted > MIN_DELETED && deleted > DELETED_SHARE * sizeOf(updates)
-  return unfinished(log) !== undefined || hasGrown || (hasShrunk && !keepsDeleted(log))
+export const compactOnRequest = (node, log, isNew) => {
+  allowRemoval(node, true)
+  if (!isNew && isUnfinished(log)) return nextStep(node, log, false)
+  const change = compactAtOnce(node, log)
+  return change ?? (isNew || hasGrown(log) ? nextStep(node, log, true) : { update: NO_CHANGE })
 }
-
-/**
- * Changes whenever a judge has worked on a request.
- * @param {Log} log
- */
-export const progressOf = (log) =>
-  `${log.count - log.updates.length} ${log.size} ${log.uploads[unfinished(log) ?? '']?.parts.length}`

@@ -5,9 +5,10 @@
 import * as Y from 'yjs'
 import { hostOf } from '../../common/host-of.js'
 import { toBase64 } from './base64.js'
+import { deletedBy, sizeOfItems } from './compactor.js'
 import { load, logOf, updatesAfter } from './stored.js'
 
-/** @import { Field } from './doc-writer.js' */
+/** @import { Field, Outgoing } from './doc-writer.js' */
 /** @import { Log } from './stored.js' */
 /**
  * What a `Y.Doc` has got from one stored document.
@@ -116,13 +117,23 @@ export class DocReader {
     this.#received.missing = []
   }
 
-  /** What the document has that is not pending, and has never come from the room. */
+  /**
+   * What the document has that is not pending, and has never come from the room.
+   * @returns {Outgoing | undefined}
+   */
   unsent() {
     const { log, missing } = this.#received
     const pending = logOf(this.#field.select(this.#field.node.getProvisionalState()))
     const known = new Set([...missing, ...log.updates, ...pending.updates])
     // A copy drops deleted content, which an editor's undo history keeps in the document itself.
     const copy = load([...known], new Y.Doc({ gc: this.#doc.gc }))
-    return addedTo(copy, () => Y.applyUpdate(copy, Y.encodeStateAsUpdate(this.#doc)))
+    let deleted = 0
+    copy.on('afterTransaction', (transaction) => {
+      /** @param {Y.Item} item */
+      const isStored = ({ id }) => id.clock < (transaction.beforeState.get(id.client) ?? 0)
+      deleted += sizeOfItems(deletedBy(transaction).filter(isStored))
+    })
+    const update = addedTo(copy, () => Y.applyUpdate(copy, Y.encodeStateAsUpdate(this.#doc)))
+    return update && { update, deleted }
   }
 }

@@ -10,12 +10,11 @@ import * as Y from 'yjs'
 import { fail, report, withApplied } from '../../common/errors.js'
 import { hostOf } from '../../common/host-of.js'
 import { withoutCopy } from '../../common/listeners.js'
-import { deletedBy } from './compaction.js'
 import { DocReader } from './doc-reader.js'
 import { DocWriter } from './doc-writer.js'
 
 /** @import { ConfluxError } from '../../types/index.js' */
-/** @import { Field } from './doc-writer.js' */
+/** @import { Field, Outgoing } from './doc-writer.js' */
 /**
  * @typedef {object} Owner
  * @property {unknown} origin The origin of the room's updates.
@@ -73,12 +72,14 @@ export class DocSync {
     this.#owner = owner
     this.#reader = new DocReader(field, doc, owner.origin)
     this.#writer = new DocWriter(field, doc.gc)
+    /** By the transaction whose update comes next. */
+    let deleted = 0
     /** @type {(update: Uint8Array, origin: unknown, doc: Y.Doc, how: Y.Transaction) => void} */
     const send = (update, origin, _doc, { local }) => {
-      if (origin !== owner.origin && !this.error) this.#handleUpdate(update, local)
+      if (origin !== owner.origin && !this.error) this.#handleUpdate({ update, deleted }, local)
     }
     /** @param {Y.Transaction} transaction */
-    const count = (transaction) => void (this.#writer.deleted += deletedBy(transaction))
+    const count = (transaction) => void (deleted = this.#writer.compactor.count(transaction))
     doc.on('update', send)
     doc.on('afterTransaction', count)
     this.#stops = [
@@ -90,8 +91,11 @@ export class DocSync {
         'provisional',
         withoutCopy(() => this.isLoading && queueMicrotask(() => this.#preview())),
       ),
-      hostOf(node)?.onStoredRejection(({ name, error }) => {
-        if (name === method) this.#handleLoss(/** @type {Error & { code: string }} */ (error))
+      hostOf(node)?.onStoredRejection(({ name, args, error }) => {
+        if (name !== method) return
+        const reason = /** @type {Error & { code: string }} */ (error)
+        this.#writer.handleRejection(reason, Object(args).at(-1)?.id)
+        this.#handleLoss(reason)
       }),
     ]
     if (doc.store.clients.size === 0) return
@@ -184,7 +188,7 @@ export class DocSync {
     try {
       this.#owner.initialContent?.(scratch)
       if (scratch.store.clients.size > 0)
-        await this.#writer.send(Y.encodeStateAsUpdate(scratch), true)
+        await this.#writer.send({ update: Y.encodeStateAsUpdate(scratch), deleted: 0 }, true)
     } catch (error) {
       if (!this.#isClosed) report(error)
     }
@@ -201,13 +205,13 @@ export class DocSync {
   }
 
   /**
-   * @param {Uint8Array} update
+   * @param {Outgoing} outgoing
    * @param {boolean} isEdit It was made in this document, and not applied to it.
    */
-  #handleUpdate(update, isEdit) {
+  #handleUpdate(outgoing, isEdit) {
     if (!isEdit && !this.isSynced) this.#holdContent()
     else if (this.#isAhead) this.#flush(true)
-    else this.#send(update, isEdit)
+    else this.#send(outgoing, isEdit)
   }
 
   #holdContent() {
@@ -233,15 +237,15 @@ export class DocSync {
   #flush(isNew) {
     this.#isAhead = false
     this.#hold?.end()
-    const update = this.#reader.unsent()
-    if (update) this.#send(update, isNew)
+    const outgoing = this.#reader.unsent()
+    if (outgoing) this.#send(outgoing, isNew)
   }
 
   /**
-   * @param {Uint8Array} update
+   * @param {Outgoing} outgoing
    * @param {boolean} isNew The room cannot have it. Otherwise a rejection may be of no consequence.
    */
-  #send(update, isNew) {
+  #send(outgoing, isNew) {
     const attempt = this.#attempt
     /** @param {any} error */
     const handleRejection = (error) => {
@@ -251,9 +255,9 @@ export class DocSync {
       else this.#isAhead = true
     }
     try {
-      this.#writer.send(update).then(() => {
+      this.#writer.send(outgoing).then(() => {
         // Otherwise a restore to just before this update would look like no change at all.
-        if (this.#isClosed || this.#phase === 'paused') this.#reader.expect(update)
+        if (this.#isClosed || this.#phase === 'paused') this.#reader.expect(outgoing.update)
       }, handleRejection)
     } catch (error) {
       handleRejection(error)
@@ -310,7 +314,7 @@ export class DocSync {
     this.#isClosed = true
     this.#loading = {}
     for (const stop of this.#stops.splice(0)) stop?.()
-    this.#writer.stop()
+    this.#writer.compactor.stop()
     if (this.error) this.#writer.cancelFailed()
     if (!this.#hold) return
     await Promise.race([this.#hold.ended, this.#field.node.ready.catch(() => {})])

@@ -4,8 +4,10 @@ import { drawSecret } from '../../common/channel.js'
 import { fail } from '../../common/errors.js'
 import { maxActionBytes } from '../../common/limits.js'
 import { fromBase64, toBase64 } from './base64.js'
-import { needsCompaction, progressOf, unfinished } from './compaction.js'
-import { MAX_PART, NO_CHANGE, keepsDeleted, logOf } from './stored.js'
+import { uploadsOfCompaction } from './compaction-steps.js'
+import { Compactor } from './compactor.js'
+import { hasContent } from './rewrite.js'
+import { MAX_PART, keepsDeleted, logOf } from './stored.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { PerformOptions } from '../../types/index.js' */
@@ -18,6 +20,11 @@ import { MAX_PART, NO_CHANGE, keepsDeleted, logOf } from './stored.js'
  * @property {string} method
  * @property {unknown[]} args
  */
+/**
+ * @typedef {object} Outgoing
+ * @property {Uint8Array} update
+ * @property {number} deleted About how many characters of the log it deletes.
+ */
 
 /**
  * A node refuses more pending performs than this (`BUSY`), so the first parts of a larger update
@@ -26,6 +33,13 @@ import { MAX_PART, NO_CHANGE, keepsDeleted, logOf } from './stored.js'
 const MAX_UPDATE = 16_000_000
 /** Unsent updates are merged up to this size. Each key merges them again. */
 const MAX_MERGED = 2000
+/** In a full room, an upload counts as abandoned after this time without a part, in ms. */
+const MAX_PAUSE = 60_000
+/**
+ * There, a deletion may also add this share more than it removes. An editor joins two paragraphs by
+ * deleting the second one and inserting its text again.
+ */
+const TOLERANCE = 0.25
 
 export class DocWriter {
   /**
@@ -33,18 +47,17 @@ export class DocWriter {
    * @type {Promise<unknown>}
    */
   settled = Promise.resolve()
-  /** The size of the content that was deleted since the last request for a compaction. */
-  deleted = 0
+  compactor
   #field
   /** The document has `gc: false`, which the stored one does not say yet. */
   #mustMark
   /**
-   * The ids of uploads of which a part was rejected.
+   * The ids of uploads that are to be removed.
    * @type {string[]}
    */
   #failed = []
-  /** @type {'idle' | 'running' | 'stopped'} */
-  #compaction = 'idle'
+  /** How much may be added to a full room, because the running compaction will free that much. */
+  #credit = 0
 
   /**
    * @param {Field} field
@@ -53,6 +66,10 @@ export class DocWriter {
   constructor(field, gc) {
     this.#field = field
     this.#mustMark = !gc
+    this.compactor = new Compactor(
+      () => this.#log(field.node.getState()),
+      (edit) => this.#perform(edit, { optimistic: false }),
+    )
   }
 
   /** @param {unknown} state */
@@ -72,10 +89,10 @@ export class DocWriter {
   /**
    * Resolves when the update is committed, and rejects with the first error of its parts. Throws
    * if it is too large, so that the caller sends nothing that builds on it.
-   * @param {Uint8Array} bytes
+   * @param {Outgoing} outgoing
    * @param {boolean} [isInitial] The judge accepts only the first such update of a document.
    */
-  send(bytes, isInitial = false) {
+  send({ update: bytes, deleted }, isInitial = false) {
     const update = toBase64(bytes)
     const size = Math.min(MAX_PART, Math.floor(maxActionBytes(this.#field.node) / 2))
     if (update.length > MAX_UPDATE) {
@@ -83,17 +100,37 @@ export class DocWriter {
       throw fail('TOO_LARGE', why)
     }
     this.#mustMark &&= !keepsDeleted(this.#log(this.#field.node.getState()))
+    const added = Y.decodeUpdate(bytes).structs.some(hasContent) ? update.length : 0
+    const isRemoval = this.#isRemoval(added, deleted)
+    const flags = {
+      ...(isInitial && { isInitial }),
+      ...(this.#mustMark && { gc: false }),
+      // The judge can see that an update adds nothing, but not from its first part.
+      ...(isRemoval && (added > 0 || update.length > size) && { isRemoval }),
+    }
     const sent =
-      update.length > size || isInitial || this.#mustMark
-        ? this.#sendParts(update, size, isInitial)
+      update.length > size || Object.keys(flags).length > 0
+        ? this.#sendParts(update, size, flags)
         : this.#sendSmall(bytes, update, Math.min(MAX_MERGED, size))
     this.settled = sent.then(
-      () => void this.#compact(),
-      () => {},
+      () => void this.compactor.runIfDue(),
+      (error) => this.handleRejection(error),
     )
-    // Right behind a large deletion, so that it is also stored if the page leaves.
-    if (this.deleted > 0) this.#compact()
+    if (deleted > 0) this.compactor.handleDeletion(deleted)
     return sent
+  }
+
+  /**
+   * Whether an update will leave the room smaller, together with the deletions just before it.
+   * @param {number} added
+   * @param {number} deleted
+   */
+  #isRemoval(added, deleted) {
+    const { isRoomFull, isRunning } = this.compactor
+    const extra = isRoomFull ? TOLERANCE * deleted + (isRunning ? this.#credit : 0) : 0
+    const left = deleted + extra - added
+    this.#credit = Math.max(0, left)
+    return left >= 0
   }
 
   /**
@@ -116,18 +153,16 @@ export class DocWriter {
   /**
    * @param {string} update
    * @param {number} size
-   * @param {boolean} isInitial
+   * @param {{ isInitial?: boolean, gc?: boolean, isRemoval?: boolean }} flags
    */
-  #sendParts(update, size, isInitial) {
+  #sendParts(update, size, flags) {
     const id = `0${drawSecret().slice(0, 12)}`
-    const flags = { ...(isInitial && { isInitial }), ...(this.#mustMark && { gc: false }) }
+    // A document cannot drop initial content again, so no page shows it before the judge agrees.
+    const options = { optimistic: !flags.isInitial }
     const parts = []
     for (let at = 0; at < update.length; at += size) {
       const [isLast, data] = [at + size >= update.length, update.slice(at, at + size)]
-      // A document cannot drop initial content again, so no page shows it before the judge agrees.
-      parts.push(
-        this.#perform({ id, index: at / size, isLast, data, ...flags }, { optimistic: !isInitial }),
-      )
+      parts.push(this.#perform({ id, index: at / size, isLast, data, ...flags }, options))
     }
     return Promise.all(parts).catch((error) => {
       this.#failed.push(id)
@@ -135,34 +170,29 @@ export class DocWriter {
     })
   }
 
+  /**
+   * Frees the space that a rejected update takes. In a full room, it frees whatever it can.
+   * @param {{ code?: string }} error
+   * @param {string} [id] Its upload, if an earlier page has sent it.
+   */
+  handleRejection({ code }, id) {
+    if (id !== undefined) this.#failed.push(id)
+    if (code === 'TOO_LARGE') {
+      const log = this.#log(this.#field.node.getState())
+      const kept = uploadsOfCompaction(log)
+      for (const [id, { time }] of Object.entries(log.uploads))
+        if (Date.now() - time > MAX_PAUSE && !kept.includes(id)) this.#failed.push(id)
+    }
+    this.cancelFailed()
+    if (code === 'TOO_LARGE') this.compactor.handleFullRoom()
+  }
+
   /** Removes from the state what has arrived of rejected updates. Otherwise it stays for days. */
   cancelFailed() {
     const { uploads } = this.#log(this.#field.node.getProvisionalState())
-    for (const id of this.#failed.splice(0).filter((id) => id in uploads)) {
+    for (const id of new Set(this.#failed.splice(0).filter((id) => id in uploads))) {
       const edit = { id, index: -1, isLast: false, data: '', isCancelled: true }
-      this.#perform(edit, { optimistic: true }).catch(() => {})
+      this.#perform(edit, { optimistic: true }).catch(() => this.#failed.push(id))
     }
-  }
-
-  /** Asks for one part of a compaction at a time, so that typing never waits behind all of them. */
-  async #compact() {
-    if (this.#compaction !== 'idle') return
-    this.#compaction = 'running'
-    const current = () => this.#log(this.#field.node.getState())
-    for (let log = current(); needsCompaction(log, this.deleted); log = current()) {
-      // One that is under way has begun before these deletions.
-      if (!unfinished(log)) this.deleted = 0
-      const before = progressOf(log)
-      await this.#perform(NO_CHANGE, { optimistic: false }).catch(() => {})
-      // The judge has refused.
-      if (progressOf(current()) === before && needsCompaction(current(), 0)) this.stop()
-      if (this.#compaction !== 'running') return
-    }
-    this.#compaction = 'idle'
-  }
-
-  /** Asks for no more compactions. */
-  stop() {
-    this.#compaction = 'stopped'
   }
 }

@@ -5,7 +5,9 @@
 import * as Y from 'yjs'
 import { fail } from '../../common/errors.js'
 import { fromBase64 } from './base64.js'
-import { compactIfDue, compactOnRequest, dropUpload } from './compaction.js'
+import { dropUploads } from './compaction-steps.js'
+import { allowRemoval, compactIfDue, compactOnRequest, isUnfinished } from './compaction.js'
+import { hasContent } from './rewrite.js'
 import { NO_CHANGE, load, logOf } from './stored.js'
 
 /** @import { Judge } from '../../api/context.js' */
@@ -21,19 +23,32 @@ const malformed = () =>
 const gap = () =>
   fail('TEXT_CONFLICT', 'this edit builds on an earlier one that the document does not have')
 
-/**
- * The clocks that an update advances. Throws if it needs anything that is neither stored nor in it.
- * @type {(update: string, stored: Clocks, isPreview: boolean) => Clocks}
- */
-const advance = (update, stored, isPreview) => {
-  let structs
+/** @param {string} update */
+const structsOf = (update) => {
   try {
-    structs = Y.decodeUpdate(fromBase64(update)).structs.filter(
-      (struct) => !(struct instanceof Y.Skip),
-    )
+    return Y.decodeUpdate(fromBase64(update)).structs.filter((it) => !(it instanceof Y.Skip))
   } catch {
     throw malformed()
   }
+}
+
+/**
+ * The clocks of a log that has none yet. Usually it is one seeded update, which may be large.
+ * @type {(log: Log) => Clocks}
+ */
+const firstClocks = ({ updates }) => {
+  const vector =
+    updates.length === 1
+      ? Y.encodeStateVectorFromUpdate(fromBase64(updates[0]))
+      : Y.encodeStateVector(load(updates))
+  return Object.fromEntries(Y.decodeStateVector(vector))
+}
+
+/**
+ * The clocks that an update advances. Throws if it needs anything that is neither stored nor in it.
+ * @type {(structs: ReturnType<typeof structsOf>, stored: Clocks, isPreview: boolean) => Clocks}
+ */
+const advance = (structs, stored, isPreview) => {
   /** @type {Clocks} */
   const clocks = {}
   /** @param {number} client */
@@ -60,26 +75,28 @@ const advance = (update, stored, isPreview) => {
  * @type {(node: Judge, log: Log, update: string, change: YjsChange) => YjsChange}
  */
 const complete = (node, log, update, change) => {
-  const first = log.clocks
-    ? undefined
-    : Object.fromEntries(Y.decodeStateVector(Y.encodeStateVector(load(log.updates))))
-  const advanced = advance(update, first ?? log.clocks ?? {}, node.optimistic)
+  const structs = structsOf(update)
+  if (!structs.some(hasContent)) allowRemoval(node, isUnfinished(log))
+  const first = log.clocks ? undefined : firstClocks(log)
+  const advanced = advance(structs, first ?? log.clocks ?? {}, node.optimistic)
   const checked = { ...change, clocks: { ...first, ...advanced, ...change.clocks } }
   return node.optimistic ? checked : compactIfDue(node, log, checked)
 }
 
-/** @type {(node: Judge, log: Log, edit: Exclude<YjsEdit, string>) => YjsChange} */
+/** @type {(node: Judge, log: Log, edit: Extract<YjsEdit, { id: string }>) => YjsChange} */
 const preparePart = (node, log, edit) => {
-  const { id, index, isLast, data, gc, isInitial, isCancelled } = edit ?? {}
+  const { id, index, isLast, data, gc, isInitial, isRemoval, isCancelled } = edit ?? {}
   if (typeof id !== 'string' || !/^\d[\w-]{0,31}$/.test(id) || typeof data !== 'string')
     throw malformed()
-  if (isCancelled) return dropUpload(log, id)
+  if (isCancelled) return dropUploads(log, [id])
   const earlier = log.uploads[id]?.parts ?? []
   if (index !== earlier.length) throw gap()
+  // Only the page knows how much it deletes. A false claim gains no more than the room's reserve.
+  if (isRemoval) allowRemoval(node, isUnfinished(log))
   const part = { id, data, isLast: isLast === true, time: node.now }
   if (!part.isLast) return { part }
   // Another page has been faster.
-  if (isInitial && log.clocks?.hasInitialContent) return dropUpload(log, id)
+  if (isInitial && log.clocks?.hasInitialContent) return dropUploads(log, [id])
   const marks = {
     ...(isInitial && { hasInitialContent: 1 }),
     ...(gc === false && { keepsDeleted: 1 }),
@@ -90,7 +107,9 @@ const preparePart = (node, log, edit) => {
 /** @type {(self: object, stored: StoredDoc | undefined, edit: YjsEdit) => YjsChange} */
 export const prepareUpdate = (self, stored, edit) => {
   const [node, log] = [/** @type {Judge} */ (self), logOf(stored)]
-  if (typeof edit !== 'string') return preparePart(node, log, edit)
-  if (edit === NO_CHANGE && !node.optimistic) return compactOnRequest(node, log)
-  return complete(node, log, edit, { update: edit })
+  const isNew = Object(edit).compact === true
+  if (isNew || edit === NO_CHANGE)
+    return node.optimistic ? { update: NO_CHANGE } : compactOnRequest(node, log, isNew)
+  if (typeof edit === 'string') return complete(node, log, edit, { update: edit })
+  return preparePart(node, log, /** @type {Extract<YjsEdit, { id: string }>} */ (edit))
 }

@@ -5,6 +5,7 @@
 import * as Y from 'yjs'
 import { call } from '../../common/errors.js'
 import { fromBase64, toBase64 } from './base64.js'
+import { rewrite } from './rewrite.js'
 
 /** @import { StoredDoc, YjsChange } from '../../types/yjs.js' */
 /** @typedef {Exclude<StoredDoc, string>} Log */
@@ -13,6 +14,8 @@ import { fromBase64, toBase64 } from './base64.js'
 export const NO_CHANGE = 'AAA='
 /** A larger update travels in parts, in characters. */
 export const MAX_PART = 64_000
+/** Yjs may hold back this many bytes that need a later update, before `load` merges the rest. */
+const MAX_WAITING = 10_000
 
 /**
  * A string is one update.
@@ -53,12 +56,16 @@ export const updatesAfter = (before, log) => {
  * @type {(updates: string[], doc?: Y.Doc, origin?: unknown) => Y.Doc}
  */
 export const load = (updates, doc = new Y.Doc(), origin = null) => {
-  Y.transact(
-    doc,
-    () => updates.forEach((update) => call(() => Y.applyUpdate(doc, fromBase64(update)))),
-    origin,
-    false,
-  )
+  const applyAll = () => {
+    for (const [at, update] of updates.entries()) {
+      // A compaction can put updates before those that they build on. Yjs would copy all that wait
+      // for each further one.
+      const waiting = doc.store.pendingStructs?.update.length ?? 0
+      if (waiting > MAX_WAITING) return call(() => Y.applyUpdate(doc, rewrite(updates.slice(at))))
+      call(() => Y.applyUpdate(doc, fromBase64(update)))
+    }
+  }
+  Y.transact(doc, applyAll, origin, false)
   return doc
 }
 
@@ -93,8 +100,16 @@ const compacted = (
  * Reducers run this, so its results must stay the same in every release.
  * @type {(stored: StoredDoc | undefined, change: YjsChange) => StoredDoc}
  */
-export const storeUpdate = (stored, { update = '', part, clocks, compact }) => {
+export const storeUpdate = (stored, { update = '', part, clocks, compact, replace }) => {
   let log = compact ? compacted(logOf(stored), compact) : logOf(stored)
+  // Only with `createShared`, where the judge alone runs this function.
+  if (replace) {
+    const { at, count, updates } = replace
+    log = {
+      ...log,
+      updates: log.updates.slice(0, at).concat(updates, log.updates.slice(at + count)),
+    }
+  }
   if (part) {
     const { [part.id]: upload, ...others } = logOf(stored).uploads
     const parts = [...(upload?.parts ?? []), part.data]
