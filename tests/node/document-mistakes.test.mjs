@@ -202,6 +202,15 @@ describe('the judge hands back', () => {
     })
   }
 
+  it('a value of the wrong kind inside a record that has an id', async (t) => {
+    const initial = { customer: { id: 7, visits: 0 } }
+    const merge = { 'customer.visits': { kind: 'counter' } }
+    const { ann } = await openDocuments(t, { initial, merge })
+    ann.set('customer', { id: 7, visits: 'many' })
+    await settle(ann)
+    assert.deepEqual([ann.rejected, ann.get()], [['NOT_JSON'], initial])
+  })
+
   it("an edit of a collection under a store's `sync`", async (t) => {
     warnings(t)
     const store = openStore(t, 'redux', { shapes: empty }, members(1)[0])

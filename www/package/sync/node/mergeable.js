@@ -63,11 +63,13 @@ export const checkWritten = ({ label, edits = [] }, parts, after) => {
     let scope = parts.find(({ name }) => name === path[0])?.scope
     for (let i = 1; scope && i < path.length; i++) {
       const step = path[i]
+      // A condition on a record's id leads nowhere.
+      if (isPlain(step)) continue
       if (step === 'keys' || step === 'values') {
         const owner = (draft ??= new Draft(after(), parts)).find(path.slice(0, i))
         if (!hasWholeRule(scope) && isCollection(owner?.value)) throw collectionAt(scope)
       }
-      const key = Array.isArray(step) ? step[0] : (step.id ?? step)
+      const key = Array.isArray(step) ? step[0] : step
       scope = hasWholeRule(scope) ? undefined : enter(scope, key)
     }
     if (!scope || hasWholeRule(scope)) continue
