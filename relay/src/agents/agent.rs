@@ -173,7 +173,7 @@ impl Agent {
             node: Node::new(config, (), Durability::Volatile, random()),
             client,
             calls: Calls::default(),
-            link: Err(String::new()),
+            link: Err(NO_JUDGE.into()),
             connecting: Backoff::default(),
             storing: Backoff::default(),
             unstored: None,
