@@ -17,6 +17,13 @@ export const contextOf = (node) => Object(node)[Symbol.for('conflux.context')]
 export const hostOf = (node) => contextOf(node)?.host
 
 /**
+ * The node of a method's `this`, which on a server only stands in for it (server/isolate.js). Its
+ * core must not be called until the method has returned.
+ * @type {<Node>(self: Node) => Node}
+ */
+export const realNode = (self) => Object(self)[Symbol.for('conflux.node')] ?? self
+
+/**
  * The fields of a node's status that each edit needs.
  * @type {(node: AnyNode) => NodeHost['progress']}
  */

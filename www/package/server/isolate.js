@@ -1,6 +1,5 @@
 // Stands in for a service's node while a method runs, which must not enter the core (watchdog.js).
 import { contextOf } from '../common/host-of.js'
-import { STATE_LIMIT } from '../common/reserve.js'
 
 /** @import { Context, Judge } from '../api/context.js' */
 /** @import { Status } from '../types/index.js' */
@@ -29,9 +28,7 @@ export const isolate = (node) => {
     getState: () => machine.forApp(state),
     getProvisionalState: () => machine.forApp(provisional),
     [Symbol.for('conflux.provisional')]: provisional,
-    [STATE_LIMIT]: host.stateLimit,
     status: () => (status ??= context.completeStatus(JSON.parse(json))),
-    // For an add-on that reads the node's options, or calls it once the method has returned.
     [Symbol.for('conflux.node')]: node,
     [Symbol.for('conflux.context')]: undefined,
   }

@@ -38,7 +38,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [UPGRADE, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 27] = [
+const SEEDS: [(&str, &str); 28] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -48,6 +48,7 @@ const SEEDS: [(&str, &str); 27] = [
     ("merge-random.", "50"),
     ("merge-lists-random.", "20"),
     ("node/change-cost.", "10"),
+    ("node/state-limit.", "20"),
     ("enhancer-random.", "50"),
     ("browser/oracle.", "20"),
     ("browser/ordinary-fields.", "5"),

@@ -3,7 +3,7 @@
 // A small log becomes one update, along with an edit, whenever it has grown by a third. A large one
 // takes many actions (compaction-steps.js), and a method returns only one, so a page keeps asking
 // (compactor.js).
-import { contextOf, hostOf } from '../../common/host-of.js'
+import { contextOf, hostOf, realNode } from '../../common/host-of.js'
 import { maxActionBytes } from '../../common/limits.js'
 import { RESERVE, useReserve } from '../../common/reserve.js'
 import { toBase64 } from './base64.js'
@@ -51,12 +51,6 @@ const REMOVAL_SIZE = 20
  * @type {WeakMap<object, Map<string | undefined, Running>>}
  */
 const running = new WeakMap()
-
-/**
- * On a server, a method's `this` only stands in for the node (server/isolate.js).
- * @type {(node: Judge) => Judge}
- */
-const realNode = (node) => Reflect.get(node, Symbol.for('conflux.node')) ?? node
 
 /** @param {Judge} node */
 const maxBytesOf = (node) => maxActionBytes(realNode(node))
