@@ -16,28 +16,28 @@ export const directory = {
   methods: {
     create(id: string, title: string, owner: string) {
       const board: Entry = { id, title, members: [{ id: owner, role: 'owner' }], invitations: [] }
-      return { boards: [...this.getProvisionalState().boards, board] }
+      return { boards: [...this.getState().boards, board] }
     },
     rename(id: string, title: string) {
-      return edit(this.getProvisionalState(), id, () => ({ title }))
+      return edit(this.getState(), id, () => ({ title }))
     },
     remove(id: string) {
-      return { boards: this.getProvisionalState().boards.filter((board) => board.id !== id) }
+      return { boards: this.getState().boards.filter((board) => board.id !== id) }
     },
     invite(id: string, token: string, role: Role) {
-      return edit(this.getProvisionalState(), id, ({ invitations }) => ({
+      return edit(this.getState(), id, ({ invitations }) => ({
         invitations: [...invitations, { id: token, role, expires: this.now + WEEK }].slice(-20),
       }))
     },
     join(id: string, token: string, user: string) {
-      return edit(this.getProvisionalState(), id, ({ members, invitations }) => {
+      return edit(this.getState(), id, ({ members, invitations }) => {
         const invitation = invitations.find((it) => it.id === token && it.expires > this.now)
         if (!invitation || members.some((member) => member.id === user)) return {}
         return { members: [...members, { id: user, role: invitation.role }] }
       })
     },
     setRole(id: string, user: string, role: Role | null) {
-      return edit(this.getProvisionalState(), id, ({ members }) => ({
+      return edit(this.getState(), id, ({ members }) => ({
         members: members.flatMap((it) => (it.id !== user ? it : role ? { ...it, role } : [])),
         invitations: [], // or the user could come back with an old link
       }))

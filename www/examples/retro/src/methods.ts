@@ -3,7 +3,7 @@ import type { initial } from './state'
 
 export const methods = {
   vote(card: string) {
-    const { columns, timer, ballots } = this.getProvisionalState()
+    const { columns, timer, ballots } = this.getState()
     const { user } = this.performer
     if (!timer) return new Error('Voting has ended')
     const old = ballots[user] ? this.unseal<string[]>(ballots[user], user) : []
@@ -15,7 +15,7 @@ export const methods = {
     return { ballots: { ...ballots, [user]: this.seal(ballot, user) } }
   },
   reveal(timerId: string) {
-    const { timer, ballots } = this.getProvisionalState()
+    const { timer, ballots } = this.getState()
     if (!timer || timer.id !== timerId) return null
     const totals: Record<string, number> = {}
     for (const [user, ballot] of Object.entries(ballots))
@@ -23,7 +23,7 @@ export const methods = {
     return { timer: null, ballots: {}, totals }
   },
   startTimer() {
-    const { timer } = this.getProvisionalState()
+    const { timer } = this.getState()
     if (timer) return new Error('The timer is already running')
     return { timer: { id: this.performId, endsAt: this.now + 120_000 } }
   },

@@ -32,7 +32,7 @@ export const rules = {
   // To forbid direct edits of a key, list it in the option `methodsOnly`.
   methods: {
     add(id: string, text: string) {
-      const { todos } = this.getProvisionalState()
+      const { todos } = this.getState()
       if (todos.some((todo) => todo.text === text))
         return new Error(`"${text}" is already on the list.`)
       return { todos: [...todos, { id, text, done: false, author: this.performer.user }] }
