@@ -61,6 +61,7 @@ for (const [name, make, count, signal] of [
     const error = await eventually(() => small.errors[0])
     assert.deepEqual([error.code, error.room], ['TOO_LARGE', 'r'])
     assert.match(error.message, /too small to open this room.*--max-old-space-size/)
+    assert.equal((await visit(t, small)).page.get().other.length, count)
     assert.equal(await (await visit(t, small, 'other')).add('text'), undefined)
     const file = path.join(folderWith(), 'r.room')
     await run(program, ['room', 'export', '--data', large.data, 'r', file])
