@@ -87,7 +87,8 @@ const isGain = (before, after) => sizeOf(after) <= (1 - MIN_GAIN) * sizeOf(befor
  */
 function* replaceInPlace(job, groups) {
   for (const { at, updates, result } of groups) {
-    const after = updates.map((_, i) => (i === 0 ? result : NO_CHANGE))
+    // Last, because a page that has seen only a part of the group continues after that part.
+    const after = updates.map((_, i) => (i === updates.length - 1 ? result : NO_CHANGE))
     const fits = result.length + SLOT_SIZE * (updates.length + 10) < job.maxBytes
     if (fits && isGain(updates, after) && hasAt(job.log, at, updates))
       yield { ...mark(job), replace: { at, count: updates.length, updates: after } }
@@ -108,6 +109,8 @@ function* rotate(job, groups) {
   for (const { at, updates, result } of groups) {
     // A removal leaves an empty update at the start.
     const first = Math.min(at, 1)
+    // If the first group's removal was rejected, this one's would take that group with it.
+    if (first > 0 && job.log.updates[0] !== NO_CHANGE) return
     const count = first + updates.length
     const id = PREFIX + count
     for (let sent = 0; sent < result.length; sent += size) {
