@@ -1,6 +1,7 @@
 // A Yjs document that is much larger than an action, in a room at its `maxStateBytes`.
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
+import path from 'node:path'
 import { describe, it } from 'node:test'
 import WebSocket from 'ws'
 import * as Y from 'yjs'
@@ -9,6 +10,7 @@ import { warnings } from '../node/stores.mjs'
 import { imported as conflux } from '../node/support.mjs'
 import { entry, next, open, sync } from '../node/yjs.mjs'
 import { listening } from './app-server.mjs'
+import { folderWith } from './support.mjs'
 
 const { ConfluxProvider, fromDoc, prepareUpdate, storeUpdate, toDoc, yjsOptions } = entry
 
@@ -172,5 +174,33 @@ describe('a seeded room', () => {
     await fill(ann)
     ann.retry()
     await assertSaved(ann)
+  })
+})
+
+it('shrinks from far above a limit that has been lowered', async (t) => {
+  warnings(t)
+  const [kind, data] = [KINDS['a reducer'], path.join(folderWith(), 'data')]
+  const visit = async (maxStateBytes, edit) => {
+    const server = await listening(t, { ...kind.server, ...limits, maxStateBytes, data })
+    const url = `${server.site}/conflux`
+    const page = kind.open(t, { room: 'r', url, headers: { cookie: 'ann' }, WebSocket })
+    await next(page, 'synced')
+    await edit(page)
+    await page.destroy()
+    await server.close()
+  }
+  await visit(LIMIT, async (page) => {
+    page.text.insert(0, 'kept')
+    // The first saved state is small.
+    await assertSaved(page)
+  })
+  await visit(LIMIT, async (page) => {
+    page.text.insert(4, noise(250_000))
+    await assertSaved(page)
+  })
+  await visit(50_000, async (page) => {
+    page.text.delete(4, 240_000)
+    await assertSaved(page)
+    assert.ok(sizeOf(page) < 20_000, `${sizeOf(page)} bytes`)
   })
 })

@@ -35,11 +35,8 @@ export class StateLimit {
    * @type {Size}
    */
   #last = { state: undefined, json: undefined, bytes: 0, weight: 0 }
-  /**
-   * The size of the first state that this node has judged against, until the core knows `firstBytes`.
-   * @type {number | undefined}
-   */
-  #firstBytes
+  /** The size of the first state that this node has judged against since it has loaded one. */
+  #loadedBytes = 0
   /**
    * The perform that is being judged. `factor` is the multiple of the limit that it may use.
    * @type {{ factor: number, by: string | undefined } | undefined}
@@ -77,7 +74,7 @@ export class StateLimit {
     const state = load()
     // `serialize` may not know the state of an older version, which is never judged against.
     this.#last = { state, json: undefined, bytes, weight }
-    this.#firstBytes = undefined
+    this.#loadedBytes = 0
     return state
   }
 
@@ -99,7 +96,7 @@ export class StateLimit {
   begin(state, by) {
     this.#perform = { factor: 1, by }
     const { bytes } = this.#measure(state)
-    this.#firstBytes ??= bytes
+    this.#loadedBytes ||= bytes
     return bytes
   }
 
@@ -113,7 +110,7 @@ export class StateLimit {
    * @type {(before: unknown, after: unknown) => void}
    */
   admit(before, after) {
-    let { factor = 1, by } = this.#perform ?? {}
+    const { factor = 1, by } = this.#perform ?? {}
     this.#perform = undefined
     const [old, next] = [this.#measure(before), this.#measure(after)]
     const growth = next.bytes - old.bytes
@@ -125,8 +122,12 @@ export class StateLimit {
     // A server's own performs report its effects, which would run again otherwise.
     const isOwn = () => by !== undefined && by === this.#context.core.status().id
     const mayUseReserve = () => factor > 1 || isOwn() || isBookkeeping()
-    if (next.bytes > limit.bytes && mayUseReserve()) factor = Math.max(factor, RESERVE)
-    if (next.bytes > factor * limit.bytes)
+    const fits =
+      next.bytes <= limit.bytes ||
+      // The limit may have been lowered since the room was filled.
+      (factor > 1 && next.bytes <= factor * Math.max(limit.bytes, this.#loadedBytes)) ||
+      (next.bytes <= RESERVE * limit.bytes && mayUseReserve())
+    if (!fits)
       throw fail(
         'TOO_LARGE',
         `the room is full: its state would have ${next.bytes} bytes, and ${limit.name} allows ${limit.bytes}. Delete something first`,
@@ -138,7 +139,7 @@ export class StateLimit {
   get #limit() {
     const { options, core } = this.#context
     const [own, ofRelay] = [options.maxStateBytes ?? MAX_STATE_BYTES, this.#maxRoom / STORED_COPIES]
-    const [usual, first] = [Math.min(own, ofRelay), core.firstBytes() ?? Number(this.#firstBytes)]
+    const [usual, first] = [Math.min(own, ofRelay), core.firstBytes() ?? this.#loadedBytes]
     // Two snapshots must fit in any case.
     const bytes = first > usual ? Math.min(SPACE * first, this.#maxRoom / 2) : usual
     const name = own <= ofRelay ? '`maxStateBytes`' : "the relay's --max-room"
