@@ -8,8 +8,11 @@ import v8 from 'node:v8'
 import vm from 'node:vm'
 import { fail } from '../common/errors.js'
 
-/** In bytes, with the caches that the package keeps for a value. */
-const WEIGHTS = { container: 72, part: 16, string: 16, character: 2, id: 64 }
+/**
+ * In bytes, with the caches that the package keeps for a value. A character takes up to two, but each
+ * copy of the state's JSON has it too.
+ */
+const WEIGHTS = { container: 72, part: 16, string: 16, character: 3, id: 64 }
 /** The share of the heap that may be filled. The rest is for changes, sockets and garbage. */
 const USABLE = 7 / 8
 /** Fewer bytes need no check. */
