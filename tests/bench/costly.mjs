@@ -1,5 +1,5 @@
 // How long one change can hold a server's thread, and so delay all other rooms.
-import { HEAVY, ORDINARY } from '../relay/heavy-changes.mjs'
+import { HEAVY, ORDINARY, seed } from '../relay/heavy-changes.mjs'
 import { serveInProcess } from '../relay/server-process.mjs'
 
 export const compares =
@@ -33,7 +33,8 @@ export default async ({ results, rounds, quick }) => {
       for (const [name, [kind, make]] of Object.entries({ ...ORDINARY, ...HEAVY })) {
         const scenario = `in ${megabytes} MB, a change that ${name}`
         if (!only.test(scenario)) continue
-        const [outcome, ms] = await measure(`${kind}:${bytes}`, make(name in HEAVY ? 1e6 : bytes))
+        const room = `${kind}:${bytes}`
+        const [outcome, ms] = await measure(room, make(name in HEAVY ? 1e6 : bytes, seed({ room })))
         results.add(`${scenario}, ${outcome}`, OWN, 'ms', ms)
       }
     }

@@ -27,6 +27,28 @@ const metaOf = (page) => page.node.getState()['@@conflux'].merge
 const moveCard = (page) => page.set(({ todo, done }) => ({ todo: done, done: todo }))
 const titles = (...pages) => [...new Set(pages.map((page) => page.get().title))]
 
+it('one "replace all" after another, and their undos, stay within the budget of work', async (t) => {
+  const line = (_, i) => `line ${i}: w0, w1, w2, w3, w4, w5\nother ${i}\n`
+  const title = Array.from({ length: 900 }, line).join('')
+  const methods = {
+    replace(word) {
+      return { plain: this.getState().plain.replaceAll(word, 'zz') }
+    },
+  }
+  const options = { merge: { title: TEXT, plain: TEXT }, methods, undo: { pause: 0 } }
+  const { ann } = await openBoard(t, { title, plain: title }, options)
+  for (const word of ['w0', 'w1', 'w2', 'w3', 'w4', 'w5']) {
+    ann.set('title', (text) => text.replaceAll(word, 'zz'))
+    await ann.perform('replace', [word])
+  }
+  const expected = title.replace(/w\d/g, 'zz')
+  assert.ok(ann.getState().title === expected && ann.getState().plain === expected)
+  await ann.undo()
+  await settle(ann)
+  assert.ok(ann.getState().title !== expected)
+  assert.deepEqual(ann.rejected, [])
+})
+
 describe('two values of a text', () => {
   for (const [name, title, ofAnn, ofBob, merged] of [
     ['in other places', 'the wall', 'the old wall', 'the wall fell', 'the old wall fell'],

@@ -53,7 +53,7 @@ const counts = (path) => ({ op: 'count', path, to: 1 })
 const textEdit = (fields) => ({ op: 'text', path: ['doc', 'text'], id: 'e', seen: [], ...fields })
 const step = (at) => ({ length: 1, at, remove: '', insert: 'b' })
 
-/** Each has its kind of document, and returns a method and its arguments of about `bytes`. */
+/** Each has its kind of document, and returns a method and its arguments of about `bytes` for it. */
 export const HEAVY = {
   'hashes a list after each edit': [
     'records',
@@ -103,6 +103,14 @@ export const HEAVY = {
   'places typing by its context': [
     'text',
     repeat((i) => [textEdit({ revision: -1, steps: range(20, (n) => step(99 * (i + n))) })]),
+  ],
+  'types in thousands of places': [
+    'text',
+    (bytes, { text }) => {
+      const typing = (n) => (i) => ({ ...step(2 * i + n), length: text.length + 2000 * n + i })
+      const edits = (n) => [textEdit({ revision: n, steps: range(2000, typing(n)) })]
+      return change(range(bytes / 120_000, edits).flat())
+    },
   ],
   'hashes a text after each edit': [
     'text',

@@ -19,7 +19,7 @@ it('a change whose work grows with its size times that of the document is refuse
   for (const [name, [kind, make]] of Object.entries(HEAVY)) {
     const room = `${kind}:1000000:${name}`
     const { state } = await server.read(room)
-    const refused = server.perform(room, ...make(1e6), { timeout: 60_000 })
+    const refused = server.perform(room, ...make(1e6, state), { timeout: 60_000 })
     await assert.rejects(refused, { code: 'TOO_LARGE', message: /too much work/ }, name)
     assert.deepEqual((await server.read(room)).state, state, name)
   }

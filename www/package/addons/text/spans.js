@@ -129,7 +129,7 @@ const sliceOf = ({ text, halves: [head, tail] = ['', text] }, start, end) => {
  * @type {(shared: TextHistory, step: Step) => [TextHistory, number] | undefined}
  */
 export const splice = (shared, { revision: base, seen, length: total, at, remove, insert }) => {
-  spend(100 + 2 * (shared.spans.length + seen.length))
+  spend(100 + shared.spans.length + seen.length)
   const { revision, edits } = shared
   const oldest = revision - edits.length
   if (!(base >= oldest && base < revision)) return undefined

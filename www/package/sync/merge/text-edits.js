@@ -24,6 +24,14 @@ export const setsText = (edit, cell) =>
   kindOf(cell.scope) === 'text' &&
   canBeText(cell)
 
+/**
+ * Whether an edit should set the whole text instead. Each step visits all spans of the history, and the
+ * judge would refuse that much work (common/work.js).
+ * @type {(cell: Cell, steps: unknown[]) => boolean}
+ */
+export const hasTooManySteps = (cell, { length }) =>
+  length > 1 && length * (length + historyOf(cell).spans.length) > 2e6
+
 /** @type {(edits?: PackedEdit[]) => TextEdit[]} */
 export const textEditsIn = (edits = []) => edits.filter((edit) => edit.op === 'text')
 

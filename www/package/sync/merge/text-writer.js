@@ -5,7 +5,7 @@ import { jsonBytes } from '../data/change.js'
 import { META } from '../data/values.js'
 import { Draft } from './draft.js'
 import { fingerprint, nameOf } from './identity.js'
-import { setsText, textEditsIn } from './text-edits.js'
+import { hasTooManySteps, setsText, textEditsIn } from './text-edits.js'
 import { historyOf } from './text-history.js'
 import { splitTyping } from './typed-items.js'
 
@@ -81,7 +81,8 @@ export const withTextEdits = (edits, draft, context, describe, isTyped) => {
     const [steps, expects] = [stepsOf(from, text, ranges), fingerprint(from)]
     // The steps also contain the deleted text. If they are too large, send a guarded `set`, because
     // the new value alone may still fit.
-    if (jsonBytes(steps) > maxBytes * 0.7) return { ...edit, value: text, expects }
+    if (jsonBytes(steps) > maxBytes * 0.7 || hasTooManySteps(cell, steps))
+      return { ...edit, value: text, expects }
     room -= from.length * (baseline.seen.length + 1)
     return {
       op: 'text',

@@ -19,7 +19,7 @@ import { editsTo } from '../merge/merge-state.js'
 import { neededDefaults, pathsOf } from '../merge/merge-writer.js'
 import { Editor } from '../merge/operations.js'
 import { joinRuns, splitRuns } from '../merge/runs.js'
-import { editOfCurrent, setsText } from '../merge/text-edits.js'
+import { editOfCurrent, hasTooManySteps, setsText } from '../merge/text-edits.js'
 import { repairRoot } from './judge.js'
 import { UNDECLARED, hasMark } from './marks.js'
 import { MethodConverter } from './method-converter.js'
@@ -120,6 +120,7 @@ const asDifference = (edit, cell, seed) => {
   if (!setsText(edit, cell)) return shorten(edit, cell)
   const [from, to] = [cell.value ?? '', edit.value]
   const steps = stepsOf(from, to, rangesBetween(from, to))
+  if (hasTooManySteps(cell, steps)) return edit
   return editOfCurrent(cell, { path: edit.path, id: fingerprint(seed), steps })
 }
 
