@@ -22,7 +22,12 @@ describe('serveRooms', { timeout: 180_000 }, () => {
       methods: { ...app.methods, loop },
       reduce: halfChanged,
     })
-    const [node, other] = [user(t, server), user(t, server, 'doc-2')]
+    const node = user(t, server)
+    // After two timeouts, the first user has to wait.
+    const token = sign({ roomPrefix: '', sub: 'peer' })
+    const [peer, other] = ['doc-1', 'doc-2'].map((room) =>
+      join(t, server, { room, token }, { methods: {}, reduce }),
+    )
     await node.perform('append', [1])
     await assert.rejects(node.perform('loop'), {
       code: 'METHOD_FAILED',
@@ -32,8 +37,8 @@ describe('serveRooms', { timeout: 180_000 }, () => {
       code: 'REDUCER_FAILED',
       message: /did not return/,
     })
-    for (const each of [node, other]) await each.perform('append', [2])
-    assert.deepEqual([node.getState(), other.getState()], [[1, 2], [2]])
+    for (const each of [peer, other]) await each.perform('append', [2])
+    assert.deepEqual([peer.getState(), other.getState()], [[1, 2], [2]])
     assert.deepEqual(service.errors, [
       ['METHOD_FAILED', 'doc-1'],
       ['REDUCER_FAILED', 'doc-1'],

@@ -111,7 +111,7 @@ export class Watchdog {
      * @type {Judge['performer'] | undefined}
      */
     let performer
-    const turns = this.#turns
+    const [turns, interrupted] = [this.#turns, this.#interrupted]
     /**
      * @param {string | undefined} id
      * @param {() => unknown} step
@@ -119,7 +119,7 @@ export class Watchdog {
      * @param {Parameters<typeof runLimited>[2]} [getNext]
      */
     const run = (id, step, isGuarded, getNext) => {
-      const earlier = id && this.#interrupted.get(id)
+      const earlier = id && interrupted.get(id)
       if (earlier) return [{ error: earlier }]
       const began = performance.now()
       const results = runLimited(step, isGuarded ? this.#timeout : 0, getNext)
@@ -159,10 +159,12 @@ export class Watchdog {
        */
       function (...args) {
         judged = thrown = undefined
-        turns.check((performer = this.performer))
+        performer = this.performer
+        const id = this.performId
+        // A perform that is sent again keeps its own error.
+        if (!interrupted.has(id)) turns.check(performer)
         const isGuarded = !(isOwn(method, args[0]) && isSmall(args[0]))
         const self = isGuarded ? isolate(this) : this
-        const id = self.performId
         const context = /** @type {Context} */ (contextOf(this))
         const { core } = context
         const [state, maxBytes] = isGuarded ? [core.provisional(), core.acceptedBytes()] : [null, 0]
