@@ -62,7 +62,8 @@ const freePort = async () => {
 /** Writes the guide's files, starts its server with empty rooms, and returns the server's origin. */
 const startGuide = async (t, polyfills) => {
   const port = await freePort()
-  await rm(inside('.angular'), { recursive: true, force: true })
+  for (const name of ['conflux-data', '.angular'])
+    await rm(inside(name), { recursive: true, force: true })
   await mkdir(inside('src/app'), { recursive: true })
   for (const { code } of guide)
     await writeFile(inside(/^\/\/ (.*)/.exec(code)[1]), code.replace('4000', port))
