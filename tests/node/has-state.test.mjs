@@ -53,6 +53,18 @@ it("stays true when the room's migration replaces a local one", async (t) => {
   assert.deepEqual([reader.getState(), [...seen]], [['a', 'b', 'c'], [true]])
 })
 
+it('`ready` rejects if the first state arrives late and cannot be loaded', async (t) => {
+  const deserialize = () => {
+    throw new Error('another format')
+  }
+  const judge = join(t, 'judge')
+  judge.simulate({ latency: 100 })
+  while (judge.status().role !== 'judge') await nextTask()
+  const node = join(t, 'write', { serialize: (state) => state, deserialize })
+  node.on('error', () => {})
+  await assert.rejects(node.ready, { code: 'CANNOT_LOAD' })
+})
+
 it('the status keeps any character of an id', async (t) => {
   const id = 'a "b" \\ \t ü 😀'
   const node = conflux({

@@ -118,6 +118,7 @@ export class Context {
    * @type {Callback | undefined}
    */
   onNotice
+  hasFailedToLoad = false
   /**
    * Resolves when the node that this one replaces has closed.
    * @type {Promise<void> | undefined}

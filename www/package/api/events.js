@@ -157,6 +157,7 @@ export const notice = (context, kind, code, message, cause) => {
   }
   if (kind === 'error') {
     if (code === 'DESTROYED' && context.destroying) return
+    if (code === 'CANNOT_LOAD') context.hasFailedToLoad = true
     if (context.error && code !== context.error.code) return
     const error = context.error ?? fail(code, message)
     if (cause !== undefined) error.cause = cause

@@ -261,9 +261,11 @@ class Conflux {
 
   get ready() {
     if (this.#ready) return this.#ready
-    const caughtUp = this.#context
-      .catchUp()
-      .then(() => (this.status().hasState ? undefined : this.#awaitFirstState()))
+    const caughtUp = this.#context.catchUp().then(async () => {
+      if (!this.status().hasState) await this.#awaitFirstState()
+      // The first state may have failed to load after the read was answered. The next read rejects.
+      if (this.#context.hasFailedToLoad) await this.#context.catchUp()
+    })
     const { ready } = this.#context.machine.hooks
     return (this.#ready = ready ? caughtUp.then(ready) : caughtUp)
   }
