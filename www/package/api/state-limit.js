@@ -23,9 +23,9 @@ const SPACE = 1.25
 /** The key of a document's bookkeeping, which a removal can enlarge. */
 const META = '@@conflux'
 
-const encoder = /* @__PURE__ */ new TextEncoder()
 /** @param {string} text */
-const bytesOf = (text) => (/[^ -~]/.test(text) ? encoder.encode(text).length : text.length)
+const bytesOf = (text) =>
+  /[^ -~]/.test(text) ? new TextEncoder().encode(text).length : text.length
 
 export class StateLimit {
   #context
