@@ -41,15 +41,18 @@ function useLastCards() {
     let last: { shown: Columns; saved: Columns } | undefined
     const offered = new Set<string>()
     function update() {
-      const { connected, denial, pending } = board.status()
+      const { connected, denial } = board.status()
       // Only the node tells of the drop. The document's own `hasState` stays true.
       const hasCopy = board.node?.status().hasState
       if (hasCopy) last = { shown: board.get().columns, saved: board.getState().columns }
       setLastCards(hasCopy ? undefined : last?.shown)
-      if (connected) offered.clear()
+      if (connected) {
+        offered.clear()
+        sessionStorage.removeItem(key)
+      }
       if (denial !== 'forbidden') return
-      // After a reload, the edits are still pending, but their cards may be gone.
-      const stored: string[] = pending > 0 ? JSON.parse(sessionStorage.getItem(key) ?? '[]') : []
+      // After a reload, the edits and their cards are gone.
+      const stored: string[] = JSON.parse(sessionStorage.getItem(key) ?? '[]')
       for (const text of last ? unsavedTexts(last.shown, last.saved) : stored) {
         if (!offered.has(text)) offerText(text)
         offered.add(text)
