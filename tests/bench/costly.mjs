@@ -28,9 +28,11 @@ const measure = async (room, call) => {
 
 export default async ({ results, rounds, quick }) => {
   for (const _ of rounds(3)) {
-    for (const megabytes of quick ? [1] : [1, 30]) {
-      const bytes = megabytes * 1e6
+    for (const size of quick ? [1] : [1, 30]) {
       for (const [name, [kind, make]] of Object.entries({ ...ORDINARY, ...HEAVY })) {
+        // The keys of a longer keyed list do not fit into a room.
+        const megabytes = kind === 'tags' ? Math.min(size, 8) : size
+        const bytes = megabytes * 1e6
         const scenario = `in ${megabytes} MB, a change that ${name}`
         if (!only.test(scenario)) continue
         const room = `${kind}:${bytes}`
