@@ -6,7 +6,7 @@ import path from 'node:path'
 import { after, it } from 'node:test'
 import { build } from 'esbuild'
 import { packageDir } from '../node/support.mjs'
-import { appServer, block, siteOf, toJs } from '../relay/app-server.mjs'
+import { appServer, block, siteOf } from '../relay/app-server.mjs'
 import { hasCachedCopy } from './cached-copy.mjs'
 import { startConnection } from './connection.mjs'
 import { serve } from './static.mjs'
@@ -26,7 +26,6 @@ after(() => browser.close())
 const code = (page, text) => block(page, text, 'jsx?|ts')
 const BOARD = await code('saving', '// board.js')
 const TABS = BOARD.replace('room:', 'name:')
-const SEATS = await code('saving', '// seats.ts')
 
 /** The recipes expect their server at the page's origin, so these modules add its address. */
 const WITH_ADDRESS = {
@@ -39,7 +38,6 @@ const WITH_ADDRESS = {
     export const listUnsent = (conflux, owner) => real.listUnsent(conflux, { ...owner, url: url.replace('http', 'ws') + '/ws' })`,
   'conflux-wasm': "export { default } from '/browser.js'",
   'conflux-wasm/devtools': "export * from '/devtools.js'",
-  './session.js': "export const user = 'ann'",
 }
 
 /** Bundles modules, which are given by their import path. The exports of `main` become `recipe`. */
@@ -211,48 +209,46 @@ it('instant.md shows an edit at once, shares a slider, and reports a rejection',
   assert.equal(await alerted(page), 'Too loud')
 })
 
-it('saving.md counts unsaved changes, asks before leaving, and reports a stored one', async (t) => {
-  const main = `${rendering(await code('saving', '// Saved.jsx'), '<Saved />')}
-    ${await code('saving', 'beforeunload')}`
+it('saving.md counts unsaved changes, also of other rooms, and reports a stored one', async (t) => {
+  const main = rendering(await code('saving', '// Saved.jsx'), '<Saved />')
+  const board = BOARD.replace("room: 'board'", "room: localStorage.room ?? 'board'")
   const validate = (_change, _state, _performer, { cards }) => cards.length < 2 || 'Only one card'
   const { open, connection } = await setUp(
     t,
-    { './board.js': BOARD, main },
+    { './board.js': board, main },
     { shared: { initial: { cards: [] }, validate } },
   )
   const page = await open()
-  const asks = () =>
-    page.evaluate("!dispatchEvent(new Event('beforeunload', { cancelable: true }))")
+  const visit = async (room) => {
+    await page.evaluate((room) => localStorage.setItem('room', room), room)
+    await page.reload()
+  }
   await saved(page)
-  assert.equal(await asks(), false)
   await disconnect(page, connection)
   for (const id of ['a', 'b']) await addCard(page, id)
   await shows(page, '2 unsaved')
-  assert.equal(await asks(), true)
+  await stored(page)
 
-  page.on('dialog', (dialog) => dialog.accept())
-  await page.reload()
-  await page.waitForFunction('globalThis.board?.get().cards.length === 2')
+  await visit('other')
   connection.set('up')
+  await page.waitForFunction('globalThis.board?.status().connected')
+  await shows(page, '2 unsaved')
+  await visit('board')
   assert.equal(await alerted(page), 'Only one card')
   await shows(page, 'Saved')
   assert.equal(await page.evaluate('board.get().cards.length'), 1)
 })
 
-it('saving.md gives back what was typed and added offline, also after a reload', async (t) => {
-  const offerCopy = await code('saving', '// offer-copy.js')
+it('saving.md gives back what was typed and added offline, until the user closes it', async (t) => {
   const shared = { initial: { cards: [] }, merge: { 'cards.*.text': { kind: 'text' } } }
-  const main = `import { createShared } from 'conflux-wasm/shared'
-    ${offerCopy}
-    document.body.innerHTML = '${/<dialog.*dialog>/.exec(offerCopy)}'
-    const onRejected = (error, change) => offerCopy(change)
-    createShared({ ...${JSON.stringify(shared)}, room: 'board', offline: true, onRejected })`
+  const modules = {
+    './board.js': BOARD.replace('initial:', `merge: ${JSON.stringify(shared.merge)}, initial:`),
+    main: rendering(await code('saving', '// Unsaved.jsx'), '<Unsaved />'),
+  }
   let isLocked = false
-  const { open, connection } = await setUp(
-    t,
-    { main },
-    { shared: { ...shared, validate: () => !isLocked } },
-  )
+  const { open, connection } = await setUp(t, modules, {
+    shared: { ...shared, validate: () => !isLocked },
+  })
   const page = await open()
   await page.evaluate('board.ready()')
   await addCard(page, 'Milk')
@@ -267,23 +263,40 @@ it('saving.md gives back what was typed and added offline, also after a reload',
   await page.waitForFunction('globalThis.board?.get().cards.length === 2')
   connection.set('up')
   await saved(page)
-  await shows(page, 'Copy your text')
-  assert.equal(await page.inputValue('textarea'), 'Milk and eggs\nTea\n')
+
+  await page.reload()
+  const other = await open()
+  for (const each of [page, other])
+    await each.waitForFunction(
+      "document.querySelector('textarea')?.value === 'Milk and eggs\\nTea'",
+    )
+  await page.click('text=Close')
+  for (const each of [page, other]) await each.waitForSelector('aside', { state: 'detached' })
 })
 
-/** The app of "Working offline", with a server that has its rules. */
+const SEATS = `{
+  initial: { taken: [] },
+  methods: {
+    book(seat) {
+      const { taken } = this.getState()
+      return taken.includes(seat) ? new Error('Seat ' + seat + ' is taken') : { taken: [...taken, seat] }
+    },
+  },
+}`
+
+/** An app with the recipe of "Sending unsent work", and a server that has its rules. */
 const setUpSeats = async (t) => {
-  const body = toJs(SEATS.replace(/^import .*|^export /gm, ''))
-  const rulesOf = ({ initial, methods }) => ({ initial, methods })
-  const shared = new Function('createShared', 'user', `${body}; return openSeats()`)(rulesOf)
-  const main = `${await code('saving', '// send-all.js')}\nexport { openSeats }`
-  return setUp(t, { './seats.js': SEATS, main }, { shared })
+  const boards = `import { createShared } from 'conflux-wasm/shared'
+    export const openBoard = (room = 'seats') =>
+      createShared({ ...${SEATS}, room, onRejected: (error) => alert(error.message) })`
+  const main = `${await code('saving', '// send-all.js')}\nexport { openBoard }`
+  return setUp(t, { './boards.js': boards, main }, { shared: new Function(`return ${SEATS}`)() })
 }
 
 it('saving.md sends the offline work of rooms that the user does not open again', async (t) => {
   const { open, connection, server } = await setUpSeats(t)
   const page = await open()
-  await page.evaluate('recipe.openSeats().ready()')
+  await page.evaluate('recipe.openBoard().ready()')
   await hasCachedCopy(page)
   await disconnect(page, connection)
   await page.evaluate("['7', '8'].forEach((seat) => board.perform('book', [seat]))")
@@ -303,13 +316,13 @@ it('saving.md is right that users can edit a room that was created offline', asy
   const { open, connection, server } = await setUpSeats(t)
   connection.set('down')
   const page = await open()
-  await page.evaluate("recipe.openSeats('new').set({ taken: ['1'], title: 'Train' })")
+  await page.evaluate("recipe.openBoard('new').set({ taken: ['1'], title: 'Train' })")
   await stored(page)
   await closePage(page)
 
   const next = await open()
   await unlocked(next)
-  await next.evaluate("void recipe.openSeats('new')")
+  await next.evaluate("void recipe.openBoard('new')")
   await next.waitForFunction("board.get().title === 'Train'")
   assert.equal(await next.evaluate('board.status().hasState'), false)
   connection.set('up')
@@ -318,9 +331,10 @@ it('saving.md is right that users can edit a room that was created offline', asy
   assert.deepEqual(await next.evaluate(() => alerts), [])
 })
 
-it('saving.md is right about a document that closes during an outage', async (t) => {
+it('saving.md is right about a document without storage that closes during an outage', async (t) => {
   const main = "import './board.js'; export * from 'conflux-wasm/background'"
-  const { open, connection } = await setUp(t, { './board.js': BOARD, main }, {})
+  const board = BOARD.replace('initial:', "storage: 'memory', initial:")
+  const { open, connection } = await setUp(t, { './board.js': board, main }, {})
   const page = await open()
   await page.clock.install()
   await saved(page)

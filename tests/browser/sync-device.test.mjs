@@ -333,8 +333,8 @@ it("a logout clears the store's rooms in a page that has not connected", async (
   assert.equal(await hasCopy(page, 'dashboard'), false)
 })
 
-it('docs/logout.md: a logout resets the store, and empties the copies of all rooms', async (t) => {
-  const { code } = (await snippets('docs/logout.md')).find(({ code }) => code.includes('signOut'))
+it('docs/saving.md: a logout resets the store, and empties the copies of all rooms', async (t) => {
+  const { code } = (await snippets('docs/saving.md')).find(({ code }) => code.includes('signOut'))
   const [room, other] = ['recipe', 'recipe-other']
   const device = await newDevice(t, room)
   const page = await work(device, "add('private')")
@@ -347,13 +347,12 @@ it('docs/logout.md: a logout resets the store, and empties the copies of all roo
   const copies = () => Promise.all([room, other].map((name) => hasCopy(page, name)))
   while ((await copies()).includes(false));
 
-  // Resolves when the recipe ends the session.
-  await page.evaluate(`new Promise(async (fetch, reject) => {
-    const [location, { logout }] = [{ assign() {} }, await import('/conflux-wasm/background.js')]
+  await page.evaluate(`(async (fetch) => {
+    const { logout } = await import('/conflux-wasm/background.js')
     store.logout(() => store.setState(store.getInitialState(), true))
     ${code.replace(/^import .*|^export /gm, '')}
-    signOut().catch(reject)
-  })`)
+    await signOut()
+  })(() => ({ ok: true }))`)
   assert.deepEqual([await rowsOf(page), await copies()], [[], [false, false]])
 
   const elsewhere = await newDevice(t, room)

@@ -188,11 +188,14 @@ const betterAuthApp = async (site) => {
         secret: '${secret}',
         database: memoryAdapter({ user: [], session: [], account: [], verification: [] }),
         emailAndPassword: { enabled: true, autoSignIn: false },
+        // Every use of a session renews it.
+        session: { updateAge: 0 },
         telemetry: { enabled: false },
       })`,
     'src/users.ts': `export const roleOf = async (user: string, room: string) =>
       room === 'doc-' + user ? 'write' : undefined`,
     'src/app.ts': `export { createAuthClient } from 'better-auth/client'
+      export { auth } from './auth'
       export { default as options, routes } from './server'`,
   })
   const build = { bundle: true, format: 'esm', packages: 'external' }
@@ -205,7 +208,7 @@ it('Better Auth admits a user from signing in until signing out', async (t) => {
   const app = express()
   const web = await listen(t, app)
   const site = siteOf(web)
-  const { createAuthClient, options, routes } = await betterAuthApp(site)
+  const { auth, createAuthClient, options, routes } = await betterAuthApp(site)
   const server = await appServer(t, { methods: undefined, reduce: undefined, ...options })
   app.use(routes(server))
   server.attach(web)
@@ -232,9 +235,14 @@ it('Better Auth admits a user from signing in until signing out', async (t) => {
   await when(board, ({ denial }) => denial === 'login')
 
   await authClient.signIn.email(account)
+  const { internalAdapter } = await auth.$context
+  const expiry = async () => Number((await internalAdapter.listSessions(user.id))[0].expiresAt)
+  const first = await expiry()
   board.node.reconnect()
   await board.perform('add', ['a', 'Milk'])
+  assert.equal(await expiry(), first, '`authorize` cannot send a renewed cookie')
   const session = await authClient.getSession()
+  assert.ok((await expiry()) > first, "the app's own request renews the session")
   assert.deepEqual([board.status().user, board.get().todos[0].author], [session.user.id, user.id])
   await when(open('doc-other'), ({ denial }) => denial === 'forbidden')
 
