@@ -148,7 +148,6 @@ it('a user creates, renames, duplicates and deletes boards', async (t) => {
   await hasCards(tab, 'Went well', ['Friday demos'])
   await cleo.click('text=Log out')
   await cleo.waitForSelector('.login')
-  await tab.evaluate("void dispatchEvent(new Event('focus'))")
   await tab.waitForSelector('.login')
   assert.doesNotMatch(await cleo.evaluate('JSON.stringify(localStorage)'), /Sprint/)
 })
@@ -309,8 +308,13 @@ it('text that cannot be saved is handed back', async (t) => {
     await hasCards(witness, 'Went well', [])
   })
   await hasUnsaved(ben, 'Friday demos are fun')
+  await ben.reload()
+  await hasUnsaved(ben, 'Friday demos are fun')
   await shots(ben, 'unsaved')
   await ben.click('.unsaved >> text=Close')
+  await ben.reload()
+  await ben.waitForSelector('conflux-avatars [title*=Ann]')
+  assert.equal(await ben.locator('.unsaved').count(), 0)
 
   await meanwhile(' as an editor', async () => {
     await changeMember(ann, setRole('viewer'))
@@ -330,6 +334,18 @@ it('text that cannot be saved is handed back', async (t) => {
   await hasUnsaved(ben, 'Stays as a member')
   await ben.reload()
   await hasUnsaved(ben, 'Stays as a member')
+
+  await ben.click('text=Go to your boards')
+  const row = ben.locator('li:has-text("A board that you can no longer open")')
+  await row.waitFor()
+  await shots(ben, 'list-unreachable')
+  ben.once('dialog', (dialog) => dialog.accept())
+  await Promise.all([ben.waitForEvent('load'), row.getByText('Discard').click()])
+  await createBoard(ben, 'Own board')
+  await ben.waitForSelector('conflux-avatars [part~=own]')
+  await ben.getByLabel('Your boards').click()
+  await ben.waitForSelector('text=Own board')
+  assert.equal(await row.count(), 0)
 })
 
 /** Ann's board with a second card, and Ben as an editor whose sockets the test controls. */
@@ -341,6 +357,65 @@ const setUpEditor = async (t) => {
   await hasCards(ben, 'Actions', ['Saved'])
   return { server, ann, ben, sockets }
 }
+
+it('other pages tell of unsent changes, and the board keeps what the list could not send', async (t) => {
+  const { server, ann, ben, sockets } = await setUpEditor(t)
+  const shared = ben.url()
+  await ben.goto(server.address)
+  await createBoard(ben, 'Own board')
+  const own = ben.url()
+  await ben.goto(shared)
+  await ben.waitForSelector('conflux-avatars [title*=Ann]')
+  await sockets.cut()
+  await typeAtEnd(ben, ' are fun')
+  await hasStatus(ben, UNSENT)
+  await column(ann, 'Went well').getByText('Delete').click()
+
+  await ben.goto(server.address)
+  await ben.waitForSelector('li:has-text("Sprint 44"):has-text("unsent changes")')
+  await shots(ben, 'list-unsent')
+  await ben.goto(own)
+  await sockets.mend()
+  await hasStatus(ben, 'Another of your boards has unsent changes.')
+  await ben.getByLabel('Your boards').click()
+  await ben.click('li:has-text("a change was not saved") a')
+  await hasUnsaved(ben, 'Friday demos are fun')
+})
+
+it("a logout clears the other windows, and they do not show the last user's board", async (t) => {
+  const { server, ann } = await setUp(t, 'Private')
+  const [board, list] = await Promise.all(
+    [ann.url(), server.address].map((address) => openPage(ann.context(), address)),
+  )
+  await hasCards(board, 'Went well', ['Friday demos'])
+  await list.waitForSelector('text=Private')
+
+  await ann.click('text=Log out')
+  for (const page of [board, list, ann]) await page.waitForSelector('.login')
+  const sawBoard = await watchFor(board, 'main')
+  await logIn(ann, 'Cleo')
+  await board.waitForSelector('text=You cannot open this board')
+  await list.waitForSelector('header small:text-is("Cleo")')
+  assert.equal(await list.getByText('Private').count(), 0)
+  assert.equal(await sawBoard(), false)
+})
+
+it('a logout without a connection leaves the board as it is', async (t) => {
+  const { server, ann } = await setUp(t, 'Train')
+  await ann.waitForSelector('conflux-avatars [part~=own]')
+  await server.stop()
+  await addCard(ann, 'Actions', 'Unsent')
+  await ann.click('text=Log out')
+  await isRejected(ann, 'You are still logged in, because the server does not answer.')
+  await addCard(ann, 'Actions', 'Another')
+  await hasCards(ann, 'Actions', ['Unsent', 'Another'])
+  await hasStatus(ann, UNSENT)
+
+  await startBuilt(t, project, server.port)
+  const other = await logIn(await openDevice(t, ann.url()), 'Ann')
+  await hasCards(other, 'Actions', ['Unsent', 'Another'])
+  assert.equal(await ann.locator('.unsaved').count(), 0)
+})
 
 it('a member who is removed while typing gets their text, also after a reload', async (t) => {
   const { ann, ben, sockets } = await setUpEditor(t)

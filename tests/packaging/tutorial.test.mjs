@@ -121,6 +121,8 @@ step(3, async (t, open, server) => {
   assert.match(id, /^[\da-f-]{36}$/)
   assert.notEqual(await userOf(ben), id)
   assert.equal(await userOf(await openPage(ann.context(), ann.url())), id)
+  for (const { name, expires } of await ann.context().cookies())
+    assert.ok(expires > Date.now() / 1000 + 300 * 86_400, `the cookie ${name} lasts`)
 
   const visitor = await openFirstView(t, ann.url())
   await hasCards(visitor, 'Went well', CARDS)

@@ -5,6 +5,7 @@ import { Login } from './LoginForm'
 import { Retro } from './Retro'
 import { Join } from './Share'
 import { Status } from './Status'
+import { Unsaved } from './Unsaved'
 import { user } from './user'
 
 export default function App() {
@@ -22,6 +23,7 @@ function BoardPage({ id }: { id: string }) {
       <Status>
         <Retro />
       </Status>
+      <Unsaved />
     </BoardContext>
   )
 }

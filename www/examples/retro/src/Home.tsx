@@ -6,25 +6,53 @@ import { type Listed, manage, useList } from './list'
 import { Login, Logout } from './LoginForm'
 import { user } from './user'
 
-/** Sends the edits that were still unsaved when the user left a board. */
-async function sendUnsent(boards: Listed[]) {
+/** The ids of the boards for which this browser has the user's unsent edits. */
+async function unsentBoards() {
   const { default: conflux } = await import('conflux-wasm')
-  const unsent = await listUnsent(conflux, { user: user! })
-  for (const { id } of boards) {
-    if (!unsent.some(({ room }) => room === `retro-${id}`)) continue
-    const board = openBoard(id)
-    openFiles(board)
-    await board.loaded()
-    await board.close()
-  }
+  const unsent = await listUnsent(conflux, { user })
+  return unsent.map(({ room }) => room.replace('retro-', ''))
+}
+
+/** Sends the edits that were unsaved when the user left a board. */
+function useUnsent(boards?: Listed[]) {
+  const [unsent, setUnsent] = useState<string[]>([])
+  const [rejected, setRejected] = useState<string[]>([])
+  useEffect(() => {
+    async function send() {
+      const ids = await unsentBoards()
+      setUnsent(ids)
+      for (const { id } of boards?.filter(({ id }) => ids.includes(id)) ?? []) {
+        const board = openBoard(id)
+        openFiles(board)
+        const node = await board.loaded()
+        await board.close()
+        if (node.status().handedBack.length > 0) setRejected((others) => [...others, id])
+        setUnsent(await unsentBoards())
+      }
+    }
+    send().catch(console.error)
+  }, [boards])
+  return { unsent, rejected }
+}
+
+async function discard(id: string) {
+  if (!confirm('Discard your changes to that board?')) return
+  await (await openBoard(id).loaded()).destroy()
+  location.reload()
 }
 
 export function Home() {
   const { boards, problem } = useList()
   const [title, setTitle] = useState('')
   const [isCreating, startCreating] = useTransition()
-  useEffect(() => void sendUnsent(boards ?? []).catch(console.error), [boards])
+  const { unsent, rejected } = useUnsent(boards)
   if (problem === 'login') return <Login />
+
+  const unreachable = unsent.filter((id) => boards?.every((board) => board.id !== id))
+  function noteOf(id: string) {
+    if (unsent.includes(id)) return 'unsent changes'
+    if (rejected.includes(id)) return 'a change was not saved'
+  }
 
   async function create() {
     const board = await manage('POST', '/', { title })
@@ -52,7 +80,16 @@ export function Home() {
       </form>
       <ul>
         {boards?.toReversed().map((board) => (
-          <Row key={board.id} board={board} />
+          <Row key={board.id} board={board} note={noteOf(board.id)} />
+        ))}
+        {unreachable.map((id) => (
+          <li key={id}>
+            <a href={`/boards/${id}`}>
+              <strong>A board that you can no longer open</strong>
+              <small>unsent changes</small>
+            </a>
+            <button onClick={() => discard(id)}>Discard</button>
+          </li>
         ))}
       </ul>
       {boards?.length === 0 && <p>No boards yet. Create one, or ask for an invitation.</p>}
@@ -63,7 +100,7 @@ export function Home() {
   )
 }
 
-function Row({ board: { id, title, role, members } }: { board: Listed }) {
+function Row({ board: { id, title, role, members }, note }: { board: Listed; note?: string }) {
   const [isRenaming, setRenaming] = useState(false)
   const [isCopying, startCopying] = useTransition()
   async function rename(form: FormData) {
@@ -95,6 +132,7 @@ function Row({ board: { id, title, role, members } }: { board: Listed }) {
         <strong>{title}</strong>
         <small>
           {role} · {members.length === 1 ? 'only you' : `${members.length} members`}
+          {note && <b> · {note}</b>}
         </small>
       </a>
       {role === 'owner' && <button onClick={() => setRenaming(true)}>Rename</button>}

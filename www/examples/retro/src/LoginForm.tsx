@@ -34,11 +34,10 @@ export function Login() {
 }
 
 async function logOut() {
-  await logout() // removes this browser's cached boards, and keeps unsent edits for their author
-  sessionStorage.clear() // the unsaved texts of `Status`
   const response = await fetch('/logout', { method: 'POST' }).catch(() => null)
-  if (response?.ok) location.reload()
-  else toast('You are still logged in, because the server does not answer.')
+  if (!response?.ok) return toast('You are still logged in, because the server does not answer.')
+  await logout() // empties the boards in every window, and keeps unsent edits for their author
+  location.reload()
 }
 
 export function Logout() {

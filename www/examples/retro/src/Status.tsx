@@ -1,7 +1,6 @@
 import { useStatus } from 'conflux-wasm/react'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useBoard } from './board'
-import { offerText } from './rejected'
 import type { Card } from './state'
 
 type Columns = Record<string, Card[]>
@@ -20,44 +19,21 @@ function useLasting(condition: boolean) {
   return condition && hasLasted
 }
 
-/** The texts that the server does not have, including those in the fields for new cards. */
-function unsavedTexts(shown: Columns, saved: Columns) {
-  const stored = new Map(Object.values(saved).flatMap((it) => it.map(({ id, text }) => [id, text])))
-  const cards = Object.values(shown).flat()
-  const changed = cards.filter(({ id, text }) => stored.get(id) !== text)
-  const drafts = [...document.querySelectorAll<HTMLInputElement>('main [name=text]')]
-  return [...changed.map(({ text }) => text), ...drafts.map(({ value }) => value)]
-}
-
 /**
  * When the server removes a member or changes their role, Conflux drops the page's copy of the
- * board. This returns the last cards until they are back, and gives a removed user their text.
+ * board. This returns the last cards until they are back.
  */
 function useLastCards() {
   const board = useBoard()
   const [lastCards, setLastCards] = useState<Columns>()
   useEffect(() => {
-    const key = `unsaved:${location.pathname}`
-    let last: { shown: Columns; saved: Columns } | undefined
-    const offered = new Set<string>()
+    let last: Columns | undefined
     function update() {
-      const { connected, denial } = board.status()
       // Only the node tells of the drop. The document's own `hasState` stays true.
       const hasCopy = board.node?.status().hasState
-      if (hasCopy) last = { shown: board.get().columns, saved: board.getState().columns }
-      setLastCards(hasCopy ? undefined : last?.shown)
-      if (connected) {
-        offered.clear()
-        sessionStorage.removeItem(key)
-      }
-      if (denial !== 'forbidden') return
-      // After a reload, the edits and their cards are gone.
-      const stored: string[] = JSON.parse(sessionStorage.getItem(key) ?? '[]')
-      for (const text of last ? unsavedTexts(last.shown, last.saved) : stored) {
-        if (!offered.has(text)) offerText(text)
-        offered.add(text)
-      }
-      if (last) sessionStorage.setItem(key, JSON.stringify([...offered]))
+      if (hasCopy) last = board.get().columns
+      if (!board.status().hasState) last = undefined // the user has logged out
+      setLastCards(hasCopy ? undefined : last)
     }
     update()
     return board.subscribe(update)
@@ -86,10 +62,12 @@ function LastCards({ columns }: { columns: Columns }) {
 
 /** Shows the board with a line about its status, or else why there is no board. */
 export function Status({ children }: { children: ReactNode }) {
-  const { hasState, connected, pending, access, denial, outdated, error } = useStatus(useBoard())
+  const status = useStatus(useBoard())
+  const { hasState, connected, pending, access, denial, outdated, error } = status
   const lastCards = useLastCards()
   const isOffline = useLasting(!connected)
   const isUnsaved = useLasting(pending > 0)
+  const isUnsentElsewhere = useLasting(status.unsentElsewhere > 0)
   const [hadAccess, setHadAccess] = useState(false)
   if (connected && !hadAccess) setHadAccess(true)
 
@@ -113,6 +91,7 @@ export function Status({ children }: { children: ReactNode }) {
     if (isOffline && pending > 0) return 'Offline. Your changes are kept here, and are sent later.'
     if (isOffline) return 'Offline. Reconnecting…'
     if (isUnsaved) return 'Saving your changes…'
+    if (isUnsentElsewhere) return 'Another of your boards has unsent changes.'
     return hasState ? '' : 'Loading…'
   }
   return (

@@ -1,5 +1,5 @@
 import express from 'express'
-import { setting } from './session'
+import { maxAge, setting } from './session'
 
 const passwords = new Map<string, string>(Object.entries(JSON.parse(setting('USERS'))))
 
@@ -11,7 +11,7 @@ login.post('/login', express.json(), (request, response) => {
   const { user, password } = request.body ?? {}
   if (!passwords.has(user) || passwords.get(user) !== password) return response.sendStatus(401)
   request.session = { user }
-  response.cookie('user', user).sendStatus(204)
+  response.cookie('user', user, { maxAge }).sendStatus(204)
 })
 login.post('/logout', (request, response) => {
   request.session = null

@@ -6,4 +6,6 @@ export function setting(name: string) {
   return value
 }
 
-export const session = cookieSession({ secret: setting('SESSION_SECRET'), sameSite: 'lax' })
+// Unsent edits belong to a user's id, so the cookie must outlast the browser's session.
+export const maxAge = 365 * 24 * 60 * 60 * 1000
+export const session = cookieSession({ secret: setting('SESSION_SECRET'), sameSite: 'lax', maxAge })

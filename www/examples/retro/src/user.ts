@@ -6,5 +6,13 @@ function readCookie() {
 /** Who has logged in. The page knows it at once, also offline. The server trusts only `session`. */
 export const user = readCookie()
 
-// Somebody may have logged in or out in another tab.
-addEventListener('focus', () => readCookie() !== user && location.reload())
+// The drafts that `Unsaved` has kept in this window are not for the next user.
+if (sessionStorage.getItem('user') !== String(user))
+  for (const key of Object.keys(sessionStorage))
+    if (key.startsWith('unsaved:')) sessionStorage.removeItem(key)
+sessionStorage.setItem('user', String(user))
+
+// A window reloads after a login or logout, and then tells the others to check their user.
+const windows = new BroadcastChannel('user')
+windows.onmessage = () => readCookie() !== user && location.reload()
+windows.postMessage(null)
