@@ -515,4 +515,26 @@ it('workspace', async (t) => {
     }
     await shot(ben, 'missing')
   })
+
+  await t.test('no document says "Saved" while another has unsent edits', async () => {
+    await click(ann, '#add')
+    await type(ann, 'Train')
+    await click(ann, TEXT)
+    await waitFor(ben, 'nav span', { text: 'Train' })
+    await status(ann, 'Saved')
+    ann.link.isDown = true
+    ann.link.cut()
+    await status(ann, 'Offline')
+    await type(ann, 'Unsent')
+    await activate(ann, 'nav span', 'Welcome')
+    await welcome(ann)
+    await ann.reload()
+    ann.link.isDown = false
+    await status(ann, 'Unsent edits elsewhere')
+    await ann.setViewportSize?.({ width: 390, height: 760 })
+    await shot(ann, 'unsent')
+    await activate(ann, 'nav span', 'Train')
+    await expectLines([ann], TEXT, ['Unsent'])
+    await status(ann, 'Saved')
+  })
 })

@@ -10,7 +10,8 @@ import { table, view } from './public/table.js'
 // Without a secret of your own, a restart logs everybody out.
 const { SESSION_SECRET: secret = randomBytes(32).toString('hex') } = process.env
 const { SEAL_KEYS, PORT = 8000 } = process.env
-const session = cookieSession({ secret, sameSite: 'strict' })
+// A player's seat and unsent moves belong to their id, so it must outlast the browser's session.
+const session = cookieSession({ secret, sameSite: 'strict', maxAge: 365 * 24 * 60 * 60 * 1000 })
 
 // The turn timer. It also fires when both players have closed their tabs: the relay wakes the
 // table.

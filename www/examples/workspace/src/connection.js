@@ -7,9 +7,7 @@ const hasServer = import.meta.env.MODE !== 'tabs'
  * @param {string} room
  */
 export const connection = (room) =>
-  hasServer
-    ? { channel: { room }, offline: true }
-    : { cluster: room, channel: { name: 'broadcast' } }
+  hasServer ? { channel: { room } } : { cluster: room, channel: { name: 'broadcast' } }
 
 /**
  * Deletes a document's content for everybody.

@@ -47,17 +47,19 @@ const renderList = () => {
   )
 }
 
+const describeStatus = () => {
+  const { node, error } = current.provider
+  const { connected, pending, unsentElsewhere } = node.status()
+  if (error) return 'Not saved'
+  if (!connected) return 'Offline'
+  if (pending + list.status().pending > 0) return 'Saving…'
+  return unsentElsewhere > 0 ? 'Unsent edits elsewhere' : 'Saved'
+}
+
 const renderStatus = () => {
   const { node, error } = current.provider
-  const { connected, pending } = node.status()
-  $('output').className = connected ? '' : 'offline'
-  $('output').textContent = error
-    ? 'Not saved'
-    : !connected
-      ? 'Offline'
-      : pending > 0
-        ? 'Saving…'
-        : 'Saved'
+  $('output').className = node.status().connected ? '' : 'offline'
+  $('output').textContent = describeStatus()
   $('[role=alert]').hidden = !error
   $('[role=alert] span').textContent = `Your last change was not saved: ${error?.message}`
 }
@@ -85,6 +87,7 @@ const open = () => {
   // A Y.Doc cannot go back, so a restored document is opened again.
   provider.on('rejected', ({ code }) => (code === 'ROOM_ROLLED_BACK' ? open() : renderStatus()))
   provider.node.on('pending', renderStatus)
+  provider.node.on('status', renderStatus)
   editor.on('transaction', () =>
     formatButtons.forEach(
       (button) => (button.ariaPressed = editor.isActive(button.dataset.format)),
@@ -139,3 +142,4 @@ open()
 addEventListener('hashchange', open)
 list.on('provisional', renderList)
 list.on('presence', renderList)
+list.on('pending', renderStatus)

@@ -14,9 +14,9 @@ export function LogIn() {
 }
 
 export function LogOut({ name }: { name: string }) {
-  // `logout` empties this browser's cached copies of the documents.
+  // Once the session has ended, `logout` empties the documents in every window.
   return (
-    <button className="quiet" onClick={() => logout().then(() => logOut())}>
+    <button className="quiet" onClick={() => logOut().then(() => logout())}>
       Log out {name}
     </button>
   )

@@ -9,5 +9,8 @@ export async function getSession() {
   const password = process.env.SESSION_SECRET
   if (!password) throw new Error('Set SESSION_SECRET: see README.md')
   const cookieOptions = { secure: process.env.NODE_ENV === 'production' }
-  return getIronSession<{ user?: User }>(store, { cookieName: '__NAME__', password, cookieOptions })
+  // A year, in seconds. Each login is a new user, who does not get the last one's unsent edits.
+  const ttl = 365 * 24 * 60 * 60
+  const options = { cookieName: '__NAME__', password, ttl, cookieOptions }
+  return getIronSession<{ user?: User }>(store, options)
 }

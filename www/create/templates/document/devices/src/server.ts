@@ -3,7 +3,8 @@ import express from 'express'
 import { rules } from './rules'
 
 // Add your login here: return the id of the request's user as `sub`. `devUser` is "guest" or the
-// name in ?conflux-user=ann, and only `npm run dev` passes it.
+// name in ?conflux-user=ann, and only `npm run dev` passes it. Unsent edits belong to that id, so
+// keep a guest's in a cookie with a long `maxAge`.
 const authorize: Authorize = (req, room, devUser) => {
   if (devUser) return { sub: devUser, role: 'write' }
   console.warn('A visitor was refused, because this app has no login yet: see src/server.ts')
