@@ -175,6 +175,15 @@ describe('a seeded room', () => {
     ann.retry()
     await assertSaved(ann)
   })
+
+  it("keeps another page's running upload, although this page's clock is ahead", async (t) => {
+    const uploads = { '0a': { time: Date.now(), parts: [noise(LIMIT - 10_000)] } }
+    const ann = await (await start(t, KINDS['a reducer'], 'a server', seeded(2, uploads)))()
+    const { now } = Date
+    t.mock.method(Date, 'now', () => now() + 120_000)
+    await fill(ann)
+    assert.deepEqual(Object.keys(ann.log().uploads), ['0a'])
+  })
 })
 
 it('shrinks from far above a limit that has been lowered', async (t) => {

@@ -2,6 +2,7 @@
 import * as Y from 'yjs'
 import { drawSecret } from '../../common/channel.js'
 import { fail } from '../../common/errors.js'
+import { hostOf } from '../../common/host-of.js'
 import { maxActionBytes } from '../../common/limits.js'
 import { fromBase64, toBase64 } from './base64.js'
 import { uploadsOfCompaction } from './compaction-steps.js'
@@ -180,8 +181,10 @@ export class DocWriter {
     if (code === 'TOO_LARGE') {
       const log = this.#log(this.#field.node.getState())
       const kept = uploadsOfCompaction(log)
+      // The judge has dated the parts, and this device's clock may be minutes ahead.
+      const now = hostOf(this.#field.node)?.now() ?? 0
       for (const [id, { time }] of Object.entries(log.uploads))
-        if (Date.now() - time > MAX_PAUSE && !kept.includes(id)) this.#failed.push(id)
+        if (now - time > MAX_PAUSE && !kept.includes(id)) this.#failed.push(id)
     }
     this.cancelFailed()
     if (code === 'TOO_LARGE') this.compactor.handleFullRoom()

@@ -35,6 +35,7 @@ const hostFor = (document) => {
     get ending() {
       return hostOf(nodeOf(document))?.ending ?? {}
     },
+    now: () => hostOf(nodeOf(document))?.now(),
     catchUp: () => untilCurrent(document, (node) => hostOf(node)?.catchUp()),
     /** @param {(refusal: unknown) => void} listener */
     onStoredRejection: (listener) =>
