@@ -23,13 +23,15 @@ const SHARED = {
   './errors.js': 'INTERRUPTIONS, cannotLoad, fail, report, withApplied',
   './channel.js': 'drawSecret, joined',
   './database.js': 'CONFLICT, Database, OVER, databaseNames, within',
-  './file-database.js': 'endFilesLogin, findFiles, readFile, writeFiles',
+  './file-database.js': 'findFiles, readFile, writeFiles',
   './indexeddb.js': 'claim',
   './journal.js': 'lockName',
   './journal-state.js': 'transition',
   './schedule.js': 'afterOthers',
-  './user.js': 'User',
-  './tails.js': 'keysWith, queueName, readAll, readTails, removeTail, writeTail',
+  './login.js': 'ENDED',
+  './ownership.js': 'authorOf',
+  './tails.js':
+    'QUEUE_PREFIX, TAIL_PREFIX, keysWith, placeOf, queueName, readAll, readTails, removeTail, writeTail',
   './web-lock.js': 'tryLock',
   './zone-timers.js': TIMERS,
 }
@@ -128,6 +130,7 @@ export const bundle = async (folder) => {
       outdir: '.',
       external: [
         './inline.js',
+        './offline.js',
         './sharedengine.js',
         './sharedfirstview.js',
         './sharedmigration.js',

@@ -13,7 +13,7 @@ const NODE_HOOKS =
   'useConflux, useNode, usePending, usePresence, useProvisional, useStatus, useUndo'
 const ENHANCER = 'confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync'
 /** The budget for a document's page before its first paint. */
-const FIRST_PAINT = 14_000
+const FIRST_PAINT = 14_250
 /** These miss that budget, because their mutable state and the head start must load at once. */
 const MUTABLE = ['vue', 'svelte']
 
@@ -27,7 +27,7 @@ const documentPage = (entry) => `export { createShared } from './shared.js'
  * @type {{ name: string, limit: number, code?: string }[]}
  */
 const LIMITS = [
-  { name: 'the main entry with its .wasm', limit: 236_000 },
+  { name: 'the main entry with its .wasm', limit: 239_250 },
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: a document before its first paint`,
     limit: MUTABLE.includes(entry) ? 15_750 : FIRST_PAINT,
@@ -37,13 +37,13 @@ const LIMITS = [
     const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
     return {
       name: `${entry}: the same with avatars and cursors`,
-      limit: MUTABLE.includes(entry) ? 19_500 : FIRST_PAINT,
+      limit: MUTABLE.includes(entry) ? 19_750 : FIRST_PAINT,
       code: `${documentPage(entry)}\nexport { ${people} } from './${entry}.js'`,
     }
   }),
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: the hooks for nodes`,
-    limit: 3_000,
+    limit: 3_250,
     code: `export { ${NODE_HOOKS} } from './${entry}.js'`,
   })),
   {
@@ -52,12 +52,12 @@ const LIMITS = [
     code: `export { avatars, createShared, cursors } from './shared.js'
       export { injectDocument, sharedSignal, sharedStatus } from './angular.js'`,
   },
-  { name: 'undo', limit: 3_000, code: "export * from './undo.js'" },
+  { name: 'undo', limit: 3_100, code: "export * from './undo.js'" },
   { name: 'text', limit: 15_000, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 59_500, code: `export { ${ENHANCER} } from './redux.js'` },
-  { name: 'zustand', limit: 56_250, code: "export { shared } from './zustand.js'" },
+  { name: 'redux: the enhancer', limit: 60_000, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'zustand', limit: 56_750, code: "export { shared } from './zustand.js'" },
 ]
 
 /** @param {import('esbuild').BuildOptions} options */
@@ -73,7 +73,7 @@ const minified = (options) =>
 
 /**
  * What a page with the main entry downloads: the module, the entry with its imports, and two
- * workers. Only pages with the `offline` option load offline.js.
+ * workers. A room's page also loads offline.js.
  * @param {string} folder The package.
  */
 export const downloads = (folder) => [
@@ -92,7 +92,7 @@ export const bundle = (folder, code) =>
   minified({
     stdin: { contents: code, resolveDir: folder },
     packages: 'external',
-    external: ['./sharedengine.js', './sharedfirstview.js', './sharedmigration.js'],
+    external: ['./offline.js', './sharedengine.js', './sharedfirstview.js', './sharedmigration.js'],
   })
 
 /** @param {Uint8Array} bytes */

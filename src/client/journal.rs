@@ -1,6 +1,6 @@
 //! The stored form of a session: its nonce and its pending performs, under their numbers.
 //!
-//! A journal is a list of changes. With `offline`, a page appends them to IndexedDB as they happen
+//! A journal is a list of changes. In a room, a page appends them to IndexedDB as they happen
 //! ([`super::queue`]). Every page writes what is not stored yet to localStorage when it leaves
 //! ([`super::Client::seal`]). A later page reads both and resends the performs under the same numbers
 //! ([`super::recovery`]).
@@ -19,8 +19,7 @@ pub(super) fn next_nonce(nonce: u64) -> u64 {
     session_nonce(perform_id(nonce, 0), nonce & 1 == 1)
 }
 
-/// One change of a journal. IndexedDB gets only the first four kinds. The others are only written to
-/// localStorage.
+/// One change of a journal. `Expires` and `Logged` are only written to localStorage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Change {
     /// Starts a journal: the session's nonce, and the number of the first perform.
@@ -37,6 +36,17 @@ pub(super) enum Change {
     Expires(Time),
     /// The next perform is in IndexedDB.
     Logged,
+    /// The last perform must not be sent after this date, in ms since 1970.
+    Deadline(Time),
+}
+
+/// Until when a stored perform may be sent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Limit {
+    /// See [`Change::Expires`].
+    After(Time),
+    /// See [`Change::Deadline`].
+    At(Time),
 }
 
 /// A perform as it is stored.
@@ -58,8 +68,7 @@ pub struct Journal {
     pub(super) nonce: u64,
     /// The number of the first slot.
     pub(super) first: Seq,
-    /// The performs, each with the time that it has left if it expires.
-    pub(super) slots: Vec<Option<(Queued, Option<Time>)>>,
+    pub(super) slots: Vec<Option<(Queued, Option<Limit>)>>,
     /// The performs before this number may have been sent.
     pub(super) sent: Seq,
     /// See [`Change::Unopened`].
@@ -97,14 +106,19 @@ impl Journal {
                 Change::Sent(seq) => journal.sent = seq,
                 Change::Settled(seq) => journal.settle(seq),
                 Change::Unopened(index) => journal.unopened = Some(index),
-                Change::Expires(left) => journal.slots.last_mut()?.as_mut()?.1 = Some(left),
+                Change::Expires(left) => journal.limit(Limit::After(left))?,
+                Change::Deadline(date) => journal.limit(Limit::At(date))?,
                 Change::Logged => journal.slots.push(log.and_then(|it| it.get(journal.end()))),
             }
         }
         (journal.first > 0).then_some(journal)
     }
 
-    fn get(&self, seq: Seq) -> Option<(Queued, Option<Time>)> {
+    fn limit(&mut self, limit: Limit) -> Option<()> {
+        self.slots.last_mut()?.as_mut().map(|slot| slot.1 = Some(limit))
+    }
+
+    fn get(&self, seq: Seq) -> Option<(Queued, Option<Limit>)> {
         self.slots.get(usize::try_from(seq.checked_sub(self.first)?).ok()?)?.clone()
     }
 

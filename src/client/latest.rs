@@ -2,6 +2,7 @@
 //!
 //! Only the newest pending perform is ever replaced or held back, so order and numbering never change.
 
+use super::journal::Change;
 use super::queue::Queue;
 use super::session::{Session, stored};
 use super::{Client, DEPENDENT, Key, Outcome, Perform};
@@ -19,13 +20,17 @@ impl Client {
             return None;
         }
         let version = self.config.version;
+        let deadline = perform.timeout.map(|ms| (self.origin + now).saturating_add(ms));
         let Session { performs, queue, .. } = self.own_mut();
         if replaced.is_some() {
             performs.pop();
         }
         match queue {
             Some(queue) if replaced.is_some() => queue.rewrite(performs.next()),
-            Some(queue) => queue.push(performs.next(), &stored(&perform, version)),
+            Some(queue) => {
+                queue.push(performs.next(), &stored(&perform, version));
+                deadline.inspect(|at| queue.push(performs.next(), &Change::Deadline(*at)));
+            }
             None => {}
         }
         performs.push(now, perform, key);

@@ -101,6 +101,8 @@ pub struct Client {
     may_seal: bool,
     /// See [`Client::hold`].
     is_held: bool,
+    /// See [`Client::hide`].
+    is_hidden: bool,
     /// See [`Client::must_restart`].
     has_left_earlier: bool,
     /// See [`Client::set_leaving`].
@@ -118,6 +120,10 @@ pub struct Client {
     is_current: bool,
     /// The time of the last [`Client::expire`].
     now: Time,
+    /// See [`Client::set_date`].
+    origin: Time,
+    /// See [`Client::sent_before`].
+    sent_before: u64,
 }
 
 impl Client {
@@ -149,6 +155,7 @@ impl Client {
             answer_took: 0,
             may_seal: false,
             is_held: false,
+            is_hidden: false,
             has_left_earlier: false,
             is_leaving: false,
             settled: Vec::new(),
@@ -159,6 +166,8 @@ impl Client {
             forbidden: None,
             is_current: false,
             now: 0,
+            origin: 0,
+            sent_before: 0,
         };
         client.insert_read(Reader::Start);
         client
@@ -240,8 +249,10 @@ impl Client {
         let part = |session: &'a Session| {
             let is_hidden = match session.phase {
                 // What was sent may have run in a session that is closed by now. That takes longer
-                // than a journal without `offline` lasts.
-                Phase::Sought { .. } => session.recovery.is_none_or(|it| !it.expires),
+                // than a journal in localStorage lasts.
+                Phase::Sought { was_seen } => {
+                    was_seen && session.recovery.is_none_or(|it| !it.expires)
+                }
                 Phase::Early(early) => early.is_hidden,
                 Phase::Idle | Phase::Opening | Phase::Open(_) => false,
             };
@@ -250,6 +261,7 @@ impl Client {
             let unknown = if session.recovery.is_some() { Seq::MAX } else { 0 };
             let first = first(session.address().or(by_nonce)).unwrap_or(unknown);
             let first = if is_hidden { first.max(session.unsent) } else { first };
+            let first = if self.is_hidden { Seq::MAX } else { first };
             Part { performs: &session.performs, nonce: session.nonce, first }
         };
         Unjudged(self.sessions.iter().map(part).collect())
@@ -337,11 +349,12 @@ impl Client {
     /// with another one. The leader is asked to close the session. Nothing waits for the answer: if the
     /// message is lost, the session stays until newer ones need its place.
     pub fn end(&mut self, pending: &Failure, later: Failure) {
-        let own = self.own_mut();
+        let own = self.own();
         // What is stored waits for the next page, with its session.
-        let is_stored = own.queue.take().is_some() && !own.performs.is_empty();
+        let is_stored = own.queue.is_some() && !own.performs.is_empty();
         let closed = own.reference().filter(|_| !is_stored && own.shared.is_none());
         self.fail_all(pending);
+        self.own_mut().queue = None;
         (self.ended, self.closed) = (Some(later), closed.or(self.closed));
     }
 
@@ -350,6 +363,9 @@ impl Client {
             self.settle(ticket, Outcome::Failed(failure.clone()));
         }
         self.leave_earlier(failure);
+        if self.own().queue.is_some() {
+            self.note_sent(0, Seq::MAX);
+        }
         self.fail_performs(0, failure);
         self.fail_reads(failure);
     }
@@ -387,11 +403,12 @@ impl Client {
             self.give_up_suspect(at);
             let session = &mut self.sessions[at];
             // Nobody waits for a promise, so the report can wait until the outcome is certain.
-            if session.recovery.is_some_and(|it| it.expires && !it.has_promises) {
+            if session.recovery.is_some_and(|it| !it.has_promises) {
                 session.performs.withdraw_expired(now);
             }
-            while let Some(pending) = session.performs.take_expired(now) {
+            while let Some((seq, pending)) = session.performs.take_expired(now) {
                 pending.timed_out = true;
+                session.queue.iter_mut().for_each(|queue| queue.rewrite(seq));
                 let Perform { ticket, ref method, timeout, .. } = pending.perform;
                 let message = format!(
                     "`{method}` was not settled within {} ms; it may still take effect",

@@ -6,6 +6,7 @@
 //! until the log shows whether the session was opened.
 
 use super::Client;
+use super::queue::Queue;
 use super::session::{Early, Phase};
 use crate::order::Order;
 use crate::raft::Index;
@@ -39,8 +40,11 @@ impl Client {
             }
         }
         let session = &mut self.sessions[at];
-        // A queue outlives the page anyway, and IndexedDB cannot store that a session was never seen.
-        let is_wanted = self.config.sends_early && session.queue.is_none() && self.is_current;
+        // If these get lost, only the log can tell a later page so. That is not worth it for performs
+        // that have waited in storage, and must wait for it once more.
+        let is_fresh =
+            session.recovery.is_none() && session.queue.as_ref().is_none_or(Queue::is_clear);
+        let is_wanted = self.config.sends_early && is_fresh && self.is_current;
         let is_closed = matches!(session.phase, Phase::Idle | Phase::Opening);
         // A leader that cannot judge would drop them.
         if is_wanted && is_closed && can_judge && !session.performs.is_empty() {
@@ -50,6 +54,7 @@ impl Client {
             // A cluster closes a session only to make room. A room also closes those of absent guests.
             let full_at = applied + self.config.max_sessions as Index;
             session.unopened = applied;
+            session.queue.iter_mut().for_each(Queue::restate);
             session.phase = Phase::Early(Early {
                 term,
                 open_until: if order.vouches_for_senders() { applied } else { full_at },

@@ -26,8 +26,8 @@ impl Client {
         match self.standing.clone() {
             // What is stored waits for the next page, whose code is newer.
             Standing::Outdated(failure) if self.own().queue.is_some() => {
-                let (now, version) = (self.now, self.config.version);
-                self.last_record = self.own_mut().take_record(now, version);
+                let (clock, version) = (self.clock(self.now), self.config.version);
+                self.last_record = self.own_mut().take_record(clock, version);
                 let tickets = self.numbered().map(|(_, ticket)| ticket + 1);
                 self.stored_before = tickets.max().unwrap_or(0);
                 self.fail_all(&failure);
@@ -93,7 +93,8 @@ impl Client {
             let mine = &mut self.sessions[at];
             match command {
                 Command::Open { nonce, .. } if *nonce == mine.nonce && mine.id().is_none() => {
-                    (mine.phase, self.retry_at) = (Phase::Open(index), 0);
+                    mine.open(index);
+                    self.retry_at = 0;
                 }
                 Command::Action { session, seq, verdicts, action, .. }
                     if mine.id() == Some(*session) =>
@@ -216,7 +217,8 @@ impl Client {
         if mine.id().is_none()
             && let Some(id) = sessions.with_nonce(mine.nonce)
         {
-            (mine.phase, self.retry_at) = (Phase::Open(id), 0);
+            mine.open(id);
+            self.retry_at = 0;
         }
         // Another client's session may have the number: where a backup of a room was restored.
         let Some(found) = mine.reference().and_then(|it| sessions.find(it)) else { return false };

@@ -284,7 +284,7 @@ impl Performs {
     }
 
     /// The next perform whose time is over, unless it was settled.
-    pub(super) fn take_expired(&mut self, now: Time) -> Option<&mut Pending> {
+    pub(super) fn take_expired(&mut self, now: Time) -> Option<(Seq, &mut Pending)> {
         loop {
             let Reverse((at, seq)) = *self.timeouts.peek()?;
             if now < at {
@@ -293,14 +293,14 @@ impl Performs {
             self.timeouts.pop();
             // The timeout may belong to a perform that was replaced.
             if self.get(seq).is_some_and(|it| !it.timed_out && it.deadline == Some(at)) {
-                return self.get_mut(seq);
+                return Some((seq, self.get_mut(seq)?));
             }
         }
     }
 
     /// Withdraws the performs whose time is over.
     pub(super) fn withdraw_expired(&mut self, now: Time) {
-        while let Some(pending) = self.take_expired(now) {
+        while let Some((_, pending)) = self.take_expired(now) {
             let why = "its page closed before it could be sent, and it has expired";
             pending.withdrawn = Some(Failure::new("NOT_SENT", why));
         }

@@ -1,8 +1,11 @@
-//! Writes a session's [journal](super::journal) ahead of what the session sends.
+//! Writes a session's [journal](super::journal) as the session goes on.
 //!
-//! **Before a perform is sent for the first time, storage has the perform, and that it may have been
-//! sent.** A later page therefore knows which performs can have run: the session in the replicated
-//! state says whether they have. All others have not run.
+//! **Storage never has a perform that may have been sent, without saying so.** A later page therefore
+//! knows which performs can have run: the session in the replicated state says whether they have. All
+//! others have not run.
+//!
+//! A new perform is sent at once, because the record that stores it also marks it as sent. Only one that
+//! was stored unsent, as during an outage, waits until its mark is durable.
 
 use std::collections::VecDeque;
 
@@ -58,6 +61,10 @@ pub(super) struct Queue {
     writing: VecDeque<(u64, Marks)>,
     /// What the last durable record says.
     durable: Marks,
+    /// Storage may have the performs before this number.
+    known: Seq,
+    /// The performs before this number may be sent.
+    cleared: Seq,
 }
 
 impl Queue {
@@ -65,13 +72,19 @@ impl Queue {
     pub(super) fn new(first: Seq, sent: Seq) -> Self {
         let next = Marks { sent, settled: first, changed: first, end: first };
         let (bytes, writing, durable) = (Vec::new(), VecDeque::new(), Marks { sent: 0, ..next });
-        Self { bytes, changes: 0, begins: true, number: 0, next, writing, durable }
+        let (known, cleared) = (first, first);
+        Self { bytes, changes: 0, begins: true, number: 0, next, writing, durable, known, cleared }
     }
 
-    /// The performs move to another session, in which nothing has been sent.
-    pub(super) fn reopen(&mut self) {
+    /// Storage may have the performs before this number.
+    pub(super) fn note_stored(&mut self, end: Seq) {
+        self.known = self.known.max(end);
+    }
+
+    /// The performs from `first` on move to another session, in which nothing has been sent.
+    pub(super) fn reopen(&mut self, first: Seq) {
         self.writing.iter_mut().for_each(|(_, marks)| marks.sent = 0);
-        (self.begins, self.next.sent, self.durable.sent) = (true, 1, 0);
+        (self.begins, self.next.sent, self.durable.sent, self.cleared) = (true, 1, 0, first);
     }
 
     fn add(&mut self, change: &Change) {
@@ -79,10 +92,10 @@ impl Queue {
         self.changes += 1;
     }
 
-    /// Adds the perform with this number.
-    pub(super) fn push(&mut self, seq: Seq, perform: &Change) {
+    /// Adds the perform with this number, or its deadline.
+    pub(super) fn push(&mut self, seq: Seq, change: &Change) {
         self.next.changed = self.next.changed.min(seq);
-        self.add(perform);
+        self.add(change);
     }
 
     /// The perform with this number was replaced. The next record rewrites the journal, because
@@ -91,13 +104,24 @@ impl Queue {
         (self.begins, self.next.changed) = (true, self.next.changed.min(seq));
     }
 
+    /// The next record rewrites the journal, because what is known of its session has changed.
+    pub(super) fn restate(&mut self) {
+        self.begins = true;
+    }
+
+    /// Whether storage has no perform that it calls unsent, so that new ones need not wait.
+    pub(super) fn is_clear(&self) -> bool {
+        self.cleared.max(self.durable.sent) >= self.known
+    }
+
     /// The performs before `end` are to be sent. Returns up to where that is possible already.
     pub(super) fn send(&mut self, end: Seq) -> Seq {
         if end > self.next.sent {
             self.next.sent = end;
             self.add(&Change::Sent(end));
         }
-        end.min(self.durable.sent)
+        self.cleared = self.cleared.max(if self.is_clear() { end } else { self.durable.sent });
+        end.min(self.cleared)
     }
 
     /// The performs before this number are marked as sent, or will be by the next record.
@@ -125,11 +149,12 @@ impl Queue {
     pub(super) fn take(&mut self, first: Seq, all: &Performs) -> Option<(u64, Option<Vec<u8>>)> {
         let pending = all.len();
         self.next.end = all.next();
+        self.note_stored(all.next());
         if first > self.next.settled {
             self.next.settled = first;
             self.add(&Change::Settled(first));
         }
-        let begins = std::mem::take(&mut self.begins) || self.changes > 2 * pending + MOST_OLD;
+        let begins = std::mem::take(&mut self.begins) || self.changes > 3 * pending + MOST_OLD;
         if !begins && self.bytes.is_empty() {
             return None;
         }

@@ -13,10 +13,10 @@
 
 use rand::Rng;
 
-use super::journal::{Journal, JournalId, next_nonce};
+use super::journal::{Journal, JournalId, Limit, next_nonce};
 use super::performs::Performs;
 use super::queue::{Queue, Record};
-use super::session::{Phase, Recovery, Session, Shared};
+use super::session::{Clock, Phase, Recovery, Session, Shared};
 use super::{Client, Outcome, Perform, Reader};
 use crate::order::Order;
 use crate::raft::{Index, Payload, Time};
@@ -24,7 +24,17 @@ use crate::store::{Command, Failure, Seq, Sessions, session_nonce};
 
 /// What the page's own session stores.
 impl Client {
-    /// The performs are written ahead of sending, and may be sent days later.
+    /// It is `date` at the time `now`, in ms since 1970. Call this before a perform with a timeout, and
+    /// before [`Self::resume`].
+    pub fn set_date(&mut self, now: Time, date: Time) {
+        self.origin = date.saturating_sub(now);
+    }
+
+    pub(super) fn clock(&self, now: Time) -> Clock {
+        Clock { now, origin: self.origin }
+    }
+
+    /// The performs are stored as they are made, and may be sent days later.
     pub fn keep(&mut self) {
         let own = self.own_mut();
         own.queue = Some(Queue::new(own.performs.first(), own.unsent));
@@ -53,19 +63,33 @@ impl Client {
         while let Some(at) = self.sessions.iter().position(is_finished) {
             let session = self.sessions.remove(at);
             if session.queue.is_some() {
-                let bytes = session.encode(self.now, self.config.version, 0);
+                let bytes = session.encode(self.clock(self.now), self.config.version, 0);
                 return Some(Record { journal: session.journal, number: 0, begins: true, bytes });
             }
         }
-        let (now, version) = (self.now, self.config.version);
+        let (clock, version) = (self.clock(self.now), self.config.version);
         let mut held = self.sessions.iter_mut().filter(|session| !session.is_followed());
-        held.find_map(|session| session.take_record(now, version))
+        held.find_map(|session| session.take_record(clock, version))
     }
 
     /// Of the performs that fail because the client is outdated, those with a lower ticket stay in its
     /// journal. The others are never applied.
     pub fn stored_before(&self) -> u64 {
         self.stored_before
+    }
+
+    /// No page has sent a perform from this ticket on, and none will after it has failed here.
+    pub fn sent_before(&self) -> u64 {
+        self.sent_before
+    }
+
+    /// The performs of the session `at` before the number `end` may be sent, by any page.
+    pub(super) fn note_sent(&mut self, at: usize, end: Seq) {
+        let performs = &self.sessions[at].performs;
+        let last =
+            (performs.first()..end.min(performs.next())).rev().find_map(|it| performs.get(it));
+        self.sent_before =
+            self.sent_before.max(last.map_or(0, |it| it.perform.ticket.saturating_add(1)));
     }
 
     /// A journal's records up to this one are durable: more may be sent.
@@ -86,7 +110,7 @@ impl Client {
             Some(queue) => logged >= next && queue.settled() >= first,
             None => (first..next).all(|seq| own.performs.get(seq).is_none_or(|it| it.timed_out)),
         };
-        let sealed = (!is_stored).then(|| own.encode(now, self.config.version, logged));
+        let sealed = (!is_stored).then(|| own.encode(self.clock(now), self.config.version, logged));
         if first < next {
             self.share();
         } else if own.queue.is_some() && own.shared.is_none() && own.id().is_some() {
@@ -99,7 +123,10 @@ impl Client {
 
     fn share(&mut self) {
         let own = self.own_mut();
-        own.shared = Some(Shared { end: own.performs.next(), first: own.first_listed() });
+        let end = own.performs.next();
+        own.shared = Some(Shared { end, first: own.first_listed() });
+        own.queue.iter_mut().for_each(|queue| queue.note_stored(end));
+        self.note_sent(self.sessions.len() - 1, end);
     }
 
     /// The page is back, has its journal's lock, and no other page has taken the journal.
@@ -129,6 +156,7 @@ impl Client {
             let ticket = std::mem::take(&mut pending.perform.ticket);
             self.settle(ticket, Outcome::Failed(taken_over()));
         }
+        self.note_sent(self.sessions.len() - 1, Seq::MAX);
         self.recoveries().for_each(|recovery| recovery.after = None);
         self.sessions.push(Session::new(journal, nonce, later));
         if queue.is_some() {
@@ -149,12 +177,15 @@ impl Client {
         tickets: impl IntoIterator<Item = u64>,
     ) {
         let Journal { nonce, first, slots, sent, unopened } = journal;
-        let expires = slots.iter().flatten().any(|(_, left)| left.is_some());
+        let expires = slots.iter().flatten().any(|it| matches!(it.1, Some(Limit::After(_))));
         let mut tickets = tickets.into_iter();
         let slots = slots.into_iter().map(|slot| {
-            let (queued, left) = slot?;
+            let (queued, limit) = slot?;
             let (method, args, optimistic) = (queued.method, queued.args, queued.optimistic);
-            let timeout = left.map(|left| left.saturating_sub(age));
+            let timeout = limit.map(|limit| match limit {
+                Limit::After(left) => left.saturating_sub(age),
+                Limit::At(date) => date.saturating_sub(self.origin + now),
+            });
             Some(Perform { ticket: tickets.next()?, method, args, timeout, optimistic })
         });
         let mut session = Session::new(id, nonce, Performs::beginning_with(now, first, slots));
@@ -165,7 +196,7 @@ impl Client {
         session.unsent = sent.max(first);
         session.unopened = unopened.unwrap_or(0);
         session.phase = Phase::Sought { was_seen: unopened.is_none() && sent > 1 };
-        session.queue = Some(Queue::new(first, sent));
+        session.queue.insert(Queue::new(first, sent)).note_stored(session.performs.next());
         session.shared = Some(Shared { end: session.performs.next(), first });
         let in_flight = session.unsent >= session.performs.next();
         let due = now + if in_flight { self.config.retry.saturating_sub(age) } else { 0 };
@@ -173,7 +204,9 @@ impl Client {
         session.recovery =
             Some(Recovery { read, due, expires, has_promises, ..Recovery::default() });
         session.rewind();
-        self.sessions.insert(self.sessions.len() - 1, session);
+        let at = self.sessions.len() - 1;
+        self.sessions.insert(at, session);
+        self.note_sent(at, sent);
         if let Some(failure) = self.refusal().cloned() {
             self.leave_earlier(&failure);
         }
@@ -268,6 +301,7 @@ impl Client {
         // Any other code would be reported as a rejection, and the user might repeat the perform.
         let failure = &Failure::new("CLOSED", failure.message.clone());
         while self.sessions.len() > 1 {
+            self.note_sent(0, Seq::MAX);
             self.fail_performs(0, failure);
             self.sessions.remove(0);
             self.has_left_earlier = true;
@@ -285,6 +319,12 @@ impl Client {
     pub fn hold(&mut self, is_held: bool) {
         self.is_held = is_held;
         self.has_left_earlier &= !is_held;
+    }
+
+    /// Sets whether the pending performs are left out of the provisional state, because their user may
+    /// not be the one who sees the page.
+    pub fn hide(&mut self, is_hidden: bool) {
+        self.is_hidden = is_hidden;
     }
 
     /// The journal whose performs are next. A room's judge takes a session's performs only from the

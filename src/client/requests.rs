@@ -237,6 +237,7 @@ impl Client {
         mine.unsent = mine.unsent.max(end);
         let message = self.config.message_bytes().min(BULK_BYTES);
         let window = if runs && mine.suspicion.has_lost_leader(oldest) { message } else { WINDOW };
+        self.note_sent(at, end);
         Limits { end, window, message }
     }
 

@@ -14,8 +14,16 @@ use crate::encode::encode;
 use crate::raft::{Index, Term, Time};
 use crate::store::{Seq, SessionId, SessionRef, session_nonce};
 
-/// How long a later page may send what a page without `offline` has left, in ms.
+/// How long a later page may send a journal that is only in localStorage, in ms.
 const LONGEST_WAIT: Time = 60_000;
+
+/// A client's time, and what the calendar shows meanwhile. Only a date means something to a later page.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Clock {
+    pub(super) now: Time,
+    /// The date at the time 0, in ms since 1970.
+    pub(super) origin: Time,
+}
 
 /// Performs were sent early, and the client has not seen its session yet.
 #[derive(Clone, Copy, Debug)]
@@ -136,6 +144,14 @@ impl Session {
         if let Phase::Open(id) = self.phase { Some(id) } else { None }
     }
 
+    /// The session is open under this id.
+    pub(super) fn open(&mut self, id: SessionId) {
+        if std::mem::take(&mut self.unopened) > 0 {
+            self.queue.iter_mut().for_each(Queue::restate);
+        }
+        self.phase = Phase::Open(id);
+    }
+
     /// The open session as messages name it.
     pub(super) fn reference(&self) -> Option<SessionRef> {
         self.id().map(|id| SessionRef { id, nonce: self.nonce })
@@ -197,12 +213,12 @@ impl Session {
         (self.phase, self.unsent, self.must_acknowledge) = (Phase::Idle, first, false);
         self.suspicion = Suspicion::default();
         self.shared.iter_mut().for_each(|shared| shared.first = first);
-        self.queue.iter_mut().for_each(Queue::reopen);
+        self.queue.iter_mut().for_each(|queue| queue.reopen(first));
         self.rewind();
     }
 
     /// Encodes the journal. The performs before `logged` are only referred to.
-    pub(super) fn encode(&self, now: Time, version: u32, logged: Seq) -> Vec<u8> {
+    pub(super) fn encode(&self, clock: Clock, version: u32, logged: Seq) -> Vec<u8> {
         let expires = self.recovery.map_or(self.queue.is_none(), |recovery| recovery.expires);
         let first = self.first_listed();
         let mut bytes = encode(&Change::Session(self.nonce, first));
@@ -213,28 +229,31 @@ impl Session {
                 Some(_) if seq < logged => add(Change::Logged),
                 Some(pending) => {
                     add(stored(&pending.perform, version));
-                    let left = pending.deadline.map_or(Time::MAX, |at| at.saturating_sub(now));
+                    let left = pending.deadline.map(|at| at.saturating_sub(clock.now));
                     if expires {
-                        add(Change::Expires(left.min(LONGEST_WAIT)));
+                        add(Change::Expires(left.unwrap_or(Time::MAX).min(LONGEST_WAIT)));
+                    } else if let Some(at) = pending.deadline {
+                        add(Change::Deadline(clock.origin.saturating_add(at)));
                     }
                 }
             }
         }
         add(Change::Sent(self.queue.as_ref().map_or(self.unsent, Queue::sent)));
-        if expires && !matches!(self.phase, Phase::Open(_) | Phase::Sought { was_seen: true }) {
+        let is_seen = matches!(self.phase, Phase::Open(_) | Phase::Sought { was_seen: true });
+        if !is_seen && (expires || self.unopened > 0) {
             add(Change::Unopened(self.unopened));
         }
         bytes
     }
 
     /// What the queue has to write now.
-    pub(super) fn take_record(&mut self, now: Time, version: u32) -> Option<Record> {
+    pub(super) fn take_record(&mut self, clock: Clock, version: u32) -> Option<Record> {
         let first = self.first_listed();
         let (number, changes) = self.queue.as_mut()?.take(first, &self.performs)?;
         // localStorage cannot append.
         let changes = changes.filter(|_| self.recovery.is_none_or(|recovery| !recovery.expires));
         let begins = changes.is_none();
-        let bytes = changes.unwrap_or_else(|| self.encode(now, version, 0));
+        let bytes = changes.unwrap_or_else(|| self.encode(clock, version, 0));
         Some(Record { journal: self.journal, number, begins, bytes })
     }
 }

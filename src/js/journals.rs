@@ -11,7 +11,7 @@ use crate::store::Seq;
 
 #[wasm_bindgen]
 impl CoreNode {
-    /// The page has journals. With `keeps`, its own is written ahead ([`Client::keep`]).
+    /// The page has journals. With `keeps`, its own is stored as it goes ([`Client::keep`]).
     #[wasm_bindgen(js_name = useJournals)]
     pub fn use_journals(&self, keeps: bool) {
         self.0.with_client(|client, _| {
@@ -37,6 +37,12 @@ impl CoreNode {
     #[wasm_bindgen(js_name = storedBefore)]
     pub fn stored_before(&self) -> f64 {
         self.0.core().client().stored_before() as f64
+    }
+
+    /// See [`Client::sent_before`].
+    #[wasm_bindgen(js_name = sentBefore)]
+    pub fn sent_before(&self) -> f64 {
+        self.0.core().client().sent_before() as f64
     }
 
     /// See [`Client::seal`].
@@ -84,7 +90,10 @@ impl CoreNode {
         let Some(journal) = Journal::read(log, tail) else { return };
         let journal = if is_in_doubt { journal.in_doubt() } else { journal };
         let tickets = first_ticket as u64..;
-        self.0.with_client(|client, now| client.resume(now, (id, journal), age as u64, tickets));
+        self.0.with_client(|client, now| {
+            client.set_date(now, js_sys::Date::now() as u64);
+            client.resume(now, (id, journal), age as u64, tickets);
+        });
     }
 
     /// See [`Client::follow`].
@@ -129,6 +138,11 @@ impl CoreNode {
     /// See [`Client::hold`].
     pub fn hold(&self, is_held: bool) {
         self.0.with_client(|client, _| client.hold(is_held));
+    }
+
+    /// See [`Client::hide`].
+    pub fn hide(&self, is_hidden: bool) {
+        self.0.with_client(|client, _| client.hide(is_hidden));
     }
 
     /// See [`Client::next_journal`].

@@ -65,8 +65,13 @@ impl CoreNode {
         let args = args.as_str().into();
         let timeout = timeout.map(|ms| ms as u64);
         let perform = Perform { ticket: ticket as u64, method, args, timeout, optimistic };
-        self.0.with_client(|client, now| client.perform_latest(now, perform, key)).unwrap_or(0)
-            as f64
+        let replaced = self.0.with_client(|client, now| {
+            if timeout.is_some() {
+                client.set_date(now, js_sys::Date::now() as u64);
+            }
+            client.perform_latest(now, perform, key)
+        });
+        replaced.unwrap_or(0) as f64
     }
 
     /// See [`crate::client::Client::amend`]. An empty `args` cancels the perform.

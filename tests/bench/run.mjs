@@ -30,6 +30,7 @@ const CONTESTS = {
   wakeups: [300, 60],
   costly: [900, 60],
   redux: [180, 40],
+  saving: [180, 60],
   editor: [900, 120],
   'first-page': [420, 60],
   size: [20, 20],

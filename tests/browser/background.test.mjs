@@ -44,6 +44,7 @@ const openTab = async () => {
       async read(room) {
         const node = create(room)
         await node.ready
+        await node.settled()
         await node.close()
         return node.getState()
       },
@@ -146,7 +147,7 @@ for (const [kind, options] of Object.entries(KINDS)) {
 it('a background node finishes after the relay restarts', async () => {
   await page.evaluate("(globalThis.node = create('restart')).ready")
   await site.restart('SIGKILL', () =>
-    page.evaluate("node.perform('add', ['a']); void background.closeInBackground(node)"),
+    page.evaluate("node.perform('add', ['a'], () => {}); void background.closeInBackground(node)"),
   )
   assert.deepEqual(await page.evaluate("read('restart')"), ['a'])
 })
@@ -195,18 +196,17 @@ it("listUnsent() and sendUnsent() take one user's queues, and nobody else's", as
       ],
       [],
       ['one: a bad word'],
-      ['a', 'b'],
+      // The reader has no name, so it sends the work that has none.
+      ['a', 'b', 'y'],
       ['c'],
     ],
   )
   for (const settings of [
     'user: true',
-    "user: 'true'",
-    'user: undefined',
     'url: 1',
     'open: 1',
     'timeout: -1',
-    'open: (room) => create(room, { offline: true })',
+    'open: (room) => create(room, { storage: "memory" })',
   ]) {
     const call = `background.sendUnsent(conflux, { url, user: 'bob', open: (room) => create(room, { offline: 'bob' }), ${settings} })`
     assert.equal(
@@ -221,7 +221,7 @@ it("listUnsent() and sendUnsent() take one user's queues, and nobody else's", as
       [{ room: 'one', pending: 1 }],
     )
   }
-  assert.equal(await page.evaluate(async () => (await read('one')).length), 2)
+  assert.equal(await page.evaluate(async () => (await read('one')).length), 3)
 })
 
 it('a logout in another tab stops sending, and keeps the queues', async () => {

@@ -59,8 +59,9 @@ const PAGE = `
 /**
  * `site.user` is what `authorize` returns. `site.hold(name)` holds back the engine's `script`, the
  * `wasm` file or the `token`, and returns a function that releases it. `/app.js` is `site.app`.
+ * With `isMounted`, `authorize` gets Express's request.
  */
-export const startSite = async (t, browser, options) => {
+export const startSite = async (t, browser, { isMounted, ...options } = {}) => {
   const gates = {}
   const site = {
     user: { sub: 'ann', role: 'write' },
@@ -84,6 +85,7 @@ export const startSite = async (t, browser, options) => {
     ...options,
   })
   const web = express()
+    .use(isMounted ? server.express() : (_, __, next) => next())
     .get('/conflux-wasm/sharedengine.js', async (_, __, next) => next(await gates.script))
     .get('/conflux-wasm/conflux_bg.wasm', async (_, __, next) => next(await gates.wasm))
     .use('/conflux-wasm', express.static(packageDir))

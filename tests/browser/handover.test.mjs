@@ -38,7 +38,7 @@ for (const kind of ['room', 'offline']) {
     await unlocked(first, 'conflux:queue')
     const second = await openOffline(context, options)
     await second.evaluate(`${append('c')}; ${STORED}`)
-    // Without `offline`, only a page that leaves stores its work.
+    // Without IndexedDB, only a page that leaves stores its work.
     if (kind === 'room') await second.evaluate(FREEZE)
     if (kind === 'room') await first.waitForFunction('stored() === 2')
     await first.evaluate(`${RESUME}; ${append('d')}`)
@@ -114,7 +114,7 @@ it('the cached copy is written beside an older tab that has stopped without an e
 })
 
 it('a frozen tab releases the lock of the cached copy, and takes it again', async (t) => {
-  const page = await open(await newContext(t), optionsOf('room', 'frozen-copy'))
+  const page = await open(await newContext(t), optionsOf('offline', 'frozen-copy'))
   await page.evaluate("node.perform('append', ['Monday'])")
   await untilCached(page, 'Monday')
   await page.evaluate(FREEZE)

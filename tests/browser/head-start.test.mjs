@@ -240,3 +240,19 @@ it('reports a server that is down behind its proxy', async (t) => {
     return page.evaluate('/cannot be reached/.test(logged)')
   })
 })
+
+it('asks again if the answer would have set a cookie, so that a guest keeps one id', async (t) => {
+  let guests = 0
+  const site = await startSite(t, browser, {
+    authorize({ headers, res }) {
+      const sub = headers.cookie ?? `guest=${++guests}`
+      res.setHeader('set-cookie', `${sub}; Path=/`)
+      return { sub, role: 'write' }
+    },
+    isMounted: true,
+  })
+  const page = await site.visit()
+  await connectsQuietly(page)
+  const ids = await page.evaluate('[board.status().user, document.cookie]')
+  assert.deepEqual(ids, ['guest=2', 'guest=2'])
+})

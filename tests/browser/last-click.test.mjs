@@ -94,7 +94,7 @@ it('completes a stored perform after a lock request has failed', async (t) => {
 it('writes nothing to localStorage for performs that commit', async (t) => {
   const page = await open(
     await newContext(t),
-    room('normal'),
+    KINDS.room('normal'),
     'globalThis.writes = []; void (Storage.prototype.setItem = (key) => writes.push(key))',
   )
   await page.evaluate("start().perform('append', ['a']).then(() => node.perform('append', ['b']))")
@@ -104,15 +104,18 @@ it('writes nothing to localStorage for performs that commit', async (t) => {
 it('reports a stored perform after a minute, or after its timeout', async (t) => {
   const context = await newContext(t)
   const past = (ms) => `const past = Date.now() - ${ms}; Date.now = () => past`
-  await leaveUnsent(context, room('late'), past(60_000))
-  assert.deepEqual(await refusals(await open(context, room('late'))), [[['NOT_SENT', 'a']], []])
+  await leaveUnsent(context, KINDS.room('late'), past(60_000))
+  assert.deepEqual(await refusals(await open(context, KINDS.room('late'))), [
+    [['NOT_SENT', 'a']],
+    [],
+  ])
   const page = await open(
     context,
-    room('timeout'),
+    KINDS.room('timeout'),
     `${past(31_000)}; ${PAUSED}; node.perform('append', ['a'], 30_000, () => {}); ${append('b')}`,
   )
   await closePage(page)
-  assert.deepEqual(await refusals(await open(context, room('timeout'))), [
+  assert.deepEqual(await refusals(await open(context, KINDS.room('timeout'))), [
     [['NOT_SENT', 'a']],
     ['b'],
   ])
@@ -122,7 +125,7 @@ it('reports a stored perform once if its page ended before it had deleted the pr
   const context = await newContext(t)
   const page = await open(
     context,
-    room('versions'),
+    KINDS.room('versions'),
     `${PAUSED}; node.perform('append', ['a'], 30_000, () => {})`,
   )
   await page.evaluate(`
@@ -135,7 +138,7 @@ it('reports a stored perform once if its page ended before it had deleted the pr
   const versions = "Object.keys(localStorage).filter((key) => key.includes(':journal:')).length"
   assert.equal(await page.evaluate(versions), 2)
   await closePage(page)
-  assert.deepEqual(await refusals(await open(context, room('versions'))), [
+  assert.deepEqual(await refusals(await open(context, KINDS.room('versions'))), [
     [['NOT_SENT', 'a']],
     ['b'],
   ])

@@ -21,7 +21,7 @@ describe('performs that outlive their page', () => {
    * Opens a page of the room. `node` is there at once, `refused` has what was refused of earlier
    * pages.
    */
-  const open = async (context, room, { offline = true, origin = site.origin } = {}) => {
+  const open = async (context, room, { offline, origin = site.origin } = {}) => {
     const page = await openPage(context, `${origin}/blank.html`)
     await start(page, room, offline)
     return page
@@ -32,12 +32,12 @@ describe('performs that outlive their page', () => {
    */
   const reopen = async (context, room, { origin } = site) => {
     const page = await openPage(context, `${origin}/blank.html`)
-    await unlocked(page, room)
+    await unlocked(page, 'conflux:queue:')
     await start(page, room)
     return page
   }
   /** Makes a node of the room in a page. */
-  const start = (page, room, offline = true) =>
+  const start = (page, room, offline) =>
     page.evaluate(
       async ([room, offline]) => {
         const { default: conflux } = await import('/conflux-wasm/browser.js')
@@ -153,7 +153,7 @@ describe('performs that outlive their page', () => {
     for (const page of pages) await page.close()
     await last.reload()
     connection.set('down')
-    await unlocked(last, 'own')
+    await unlocked(last, 'conflux:queue:')
     await start(last, 'own')
     await last.waitForFunction('node.getProvisionalState().length === 4')
     assert.deepEqual(await last.evaluate('node.getProvisionalState()'), [...'0123'])
@@ -203,6 +203,7 @@ describe('performs that outlive their page', () => {
       await open(context, 'relayed'),
       await open(context, 'other'),
     ]
+    await three.evaluate('node.close()')
     for (const page of [one, two]) await page.evaluate('node.ready')
     await site.restart('SIGKILL', async () => {
       for (const [page, word] of [
@@ -216,7 +217,7 @@ describe('performs that outlive their page', () => {
         await stored(page, word)
         await page.close()
       }
-      await unlocked(three, 'relayed')
+      await unlocked(three, 'conflux:queue:')
       await start(three, 'relayed')
       await three.waitForFunction('node.status().pending === 2')
       await three.evaluate(() => globalThis.node.close())

@@ -19,7 +19,7 @@ const SLOW = `
  * it send.
  */
 const holdJournal = async (context, options) => {
-  if (!options.offline) {
+  if (options.cluster || options.lacksIndexedDb) {
     const holder = await open(context, options, SLOW)
     await leaveUnsent(context, options)
     await holder.waitForFunction("'hasLock' in globalThis")

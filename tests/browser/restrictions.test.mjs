@@ -95,7 +95,7 @@ it('with cookies blocked', async (t) => {
     },
   )
 
-  await t.test('a room works, and reports once that offline performs are not stored', async (t) => {
+  await t.test('a room works, without storing anything', async (t) => {
     const relay = await startRelay({ args: ['--memory', '--allow-origin', '*'] })
     t.after(() => relay.stop())
     for (const offline of [false, true]) {
@@ -104,7 +104,7 @@ it('with cookies blocked', async (t) => {
         async (options) => [await make(options).perform('add', [7]), ...errors].join('\n'),
         { channel, offline },
       )
-      assert.match(outcome, offline ? /^7\nSTORAGE_FAILED: .*$/ : /^7$/)
+      assert.equal(outcome, '7')
     }
   })
 })

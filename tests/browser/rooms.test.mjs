@@ -2,7 +2,7 @@
 // acknowledged is lost or done twice. `CONFLUX_ROUNDS=20` runs the long version.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
-import { untilStored } from './databases.mjs'
+import { storedText, untilStored } from './databases.mjs'
 import { acknowledged, check, crash, openPage, openSite, openTab, state } from './support.mjs'
 
 const { site, browser } = await openSite()
@@ -18,6 +18,10 @@ const random = (() => {
   }
 })()
 const anyOf = (list) => list[Math.floor(random() * list.length)]
+
+/** All rooms of a relay share the database of their logs. */
+const roomDatabases = async (page) =>
+  (await page.evaluate('indexedDB.databases()')).filter(({ name }) => !name.startsWith('conflux:queue:'))
 
 describe('rooms', () => {
   let tabs = 0
@@ -68,7 +72,8 @@ describe('rooms', () => {
     assert.equal((await state(later)).length, 7)
     // When the user logs out, nothing stays in the browser.
     await later.evaluate('tab.node.destroy()')
-    assert.deepEqual(await later.evaluate('indexedDB.databases()'), [])
+    assert.deepEqual(await roomDatabases(later), [])
+    assert.equal(await storedText(later, 'conflux:'), '')
     await context.close()
   })
 
@@ -106,7 +111,7 @@ describe('rooms', () => {
     await second.waitForFunction("tab.errors.includes('DESTROYED')", null, { polling: 50 })
     assert.deepEqual(await second.evaluate('tab.state()'), [])
     await assert.rejects(second.evaluate("tab.node.perform('append', ['x'])"), /the copy of this room was deleted/)
-    assert.deepEqual(await second.evaluate('indexedDB.databases()'), [])
+    assert.deepEqual(await roomDatabases(second), [])
     await context.close()
   })
 

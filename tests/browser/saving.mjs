@@ -7,6 +7,7 @@ export const blank = `${site.origin}/blank.html`
 export const room = (name, token) => ({
   channel: { name: 'websocket', url: `${site.origin.replace('http', 'ws')}/ws`, room: name, token },
 })
+/** `room` is a room in a browser without IndexedDB, and `offline` one with the default options. */
 export const KINDS = {
   elastic: (name) => ({ cluster: name, channel: { name: 'broadcast' } }),
   fixed: (name) => ({
@@ -14,15 +15,16 @@ export const KINDS = {
     channel: { name: 'broadcast', channel: name },
     electionTimeout: { min: 2_000, max: 3_000 },
   }),
-  room,
-  offline: (name) => ({ ...room(name), offline: true }),
+  room: (name) => ({ ...room(name), lacksIndexedDb: true }),
+  offline: room,
 }
 
 export const newContext = (t) => openContext(t, browser)
 
 /** Defines `start()` in a page, which creates `node`. */
 export const prepare = (page, options) =>
-  page.evaluate(async (options) => {
+  page.evaluate(async ({ lacksIndexedDb, ...options }) => {
+    if (lacksIndexedDb) Object.defineProperty(globalThis, 'indexedDB', { value: undefined })
     const { default: conflux } = await import('/conflux-wasm/browser.js')
     if (options.channel.token === 'never') options.channel.token = () => new Promise(() => {})
     // Tests replace its `request`. WebKit's garbage collector undoes that without a reference.

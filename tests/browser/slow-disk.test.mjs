@@ -32,11 +32,11 @@ const open = async (context, room) => {
  * Keeps a transaction open on the queue's database, so that no other one starts. Returns a function
  * that ends it.
  */
-const stallDisk = async (page, room) => {
+const stallDisk = async (page) => {
   await page.evaluate(
-    (room) =>
+    () =>
       new Promise((resolve) => {
-        indexedDB.open(`conflux:queue:${url}:${room}:ann`).onsuccess = ({
+        indexedDB.open(`conflux:queue:${JSON.stringify([url])}`).onsuccess = ({
           target: { result: database },
         }) => {
           const store = database.transaction('records', 'readwrite').objectStore('records')
@@ -49,7 +49,6 @@ const stallDisk = async (page, room) => {
           store.get(0).onsuccess = hold
         }
       }),
-    room,
   )
   return () => page.evaluate('isStalled = false')
 }
@@ -66,12 +65,12 @@ const openTwo = async (t, room) => {
 const leaveWhileStalled = async (t, room, script, leave = (page) => page.reload()) => {
   const [other, page] = await openTwo(t, room)
   await page.evaluate("start().perform('append', ['first'])")
-  const resume = await stallDisk(other, room)
+  const resume = await stallDisk(other)
   await page.evaluate(
     `(async () => { const append = (word, options) => void node.perform('append', [word], options).catch(() => {}); ${script} })()`,
   )
   await leave(page)
-  await unlocked(other, room)
+  await unlocked(other, 'conflux:queue:')
   await resume()
   // Another process sees changes to localStorage a moment later.
   await eventually(other, hasTail)
@@ -120,8 +119,11 @@ it('a tail that comes back after it was used is ignored', async (t) => {
 })
 
 it('listUnsent() counts the performs of a tail, and destroy() deletes it', async (t) => {
-  const page = await leaveWhileStalled(t, 'listed', "append('a')", (page) =>
-    page.evaluate('void setTimeout(() => (location.search = "left"))'),
+  const page = await leaveWhileStalled(
+    t,
+    'listed',
+    "node.simulate({ isolated: true }); append('a')",
+    (page) => page.evaluate('void setTimeout(() => (location.search = "left"))'),
   )
   assert.deepEqual(
     await page.evaluate(() => background.listUnsent(conflux, { url, user: 'ann' })),
@@ -151,7 +153,7 @@ it("the next page sends a perform of a new queue's first write", async (t) => {
   )
   await page.reload()
   await prepare(page, 'new')
-  await unlocked(page, 'new')
+  await unlocked(page, 'conflux:queue:')
   assert.deepEqual(await reopen(page), [['early'], []])
 })
 
@@ -169,7 +171,7 @@ it('destroy() leaves nothing of a perform in the same click', async (t) => {
     await destroyed
     const done = (request) =>
       new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-    const database = await done(indexedDB.open(`conflux:queue:${url}:destroyed:ann`))
+    const database = await done(indexedDB.open(`conflux:queue:${JSON.stringify([url])}`))
     return [keys, await done(database.transaction('records').objectStore('records').count())]
   })
   assert.deepEqual(left, [[], 0])

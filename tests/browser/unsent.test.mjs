@@ -69,15 +69,14 @@ for (const [at, [ending, end]] of Object.entries(ENDINGS).entries()) {
     await page.waitForFunction(`${JOBS} === 0`)
     const carol = await watch(t, room)
     assert.deepEqual(await carol.evaluate('node.getState()'), ['ann:saved'])
-    assert.deepEqual(await list(page, { offline: true, user: 'bob' }), [])
-    assert.deepEqual(await list(page, { offline: true, user: 'ann' }), [{ room, pending: 1 }])
+    assert.deepEqual(await list(page, { user: 'bob' }), [])
+    assert.deepEqual(await list(page, { user: 'ann' }), [{ room, pending: 1 }])
     // That is the form of `channel.url` for a server on another origin.
     const http = (await page.evaluate('url')).replace(/^ws/, 'http')
-    assert.equal((await list(page, { url: http, offline: true, user: 'ann' })).length, 1)
+    assert.equal((await list(page, { url: http, user: 'ann' })).length, 1)
 
     await logIn(context, 'ann')
-    const send = () =>
-      background.sendUnsent(conflux, { url, offline: true, user: 'ann', open: start })
+    const send = () => background.sendUnsent(conflux, { url, user: 'ann', open: start })
     assert.deepEqual(await page.evaluate(send), [])
     await carol.waitForFunction("node.getState().join() === 'ann:saved,ann:unsent'")
   })
@@ -85,35 +84,38 @@ for (const [at, [ending, end]] of Object.entries(ENDINGS).entries()) {
 
 it('sendUnsent() leaves an open room of this page alone', async (t) => {
   const page = await workOffline(await newContext(t), true, 'open')
-  const send = () => background.sendUnsent(conflux, { url, offline: true, open: () => node })
+  const send = () => background.sendUnsent(conflux, { url, open: () => node })
   assert.deepEqual(await page.evaluate(send), [{ room: 'open', pending: 1 }])
   assert.equal(await page.evaluate('node.status().pending'), 1)
 })
 
-const GUESTS = {
-  'whose token function fails': "start('guest-0')",
-  'without the `token` option':
-    "start('guest-1', { channel: { name: 'websocket', url, room: 'guest-1' } })",
-}
-for (const [at, [guest, startGuest]] of Object.entries(GUESTS).entries()) {
-  it(`the work of a guest ${guest} is reported after the login, and the app adopts it`, async (t) => {
-    const [context, room] = [await newContext(t), `guest-${at}`]
-    const page = await open(context, true)
-    await page.evaluate(`${startGuest}.perform('add', ['draft'], () => {})`)
-    await stored(page)
-    await page.evaluate('node.close()')
-    await logIn(context, 'ann')
-    const warning = await page.evaluate(`new Promise((resolve) => {
-      console.warn = resolve
-      start('${room}', { offline: 'ann' })
-    })`)
-    assert.match(warning, /has 1 unsent performs.*call sendUnsent/)
-    await page.evaluate('node.ready.then(() => node.close())')
-    assert.deepEqual(await list(page, { offline: true }), [{ room, pending: 1 }])
-    await page.evaluate(() => background.sendUnsent(conflux, { url, offline: true, open: start }))
-    assert.deepEqual(await visit(context, 'named', room), ['ann:draft'])
-  })
-}
+it("a visitor's work from before any token is the first user's", async (t) => {
+  const context = await newContext(t)
+  const page = await open(context)
+  await page.evaluate("start('visitor').perform('add', ['draft'], () => {})")
+  await stored(page)
+  await page.evaluate('node.close()')
+  await logIn(context, 'ann')
+  assert.deepEqual(await visit(context, undefined, 'visitor'), ['ann:draft'])
+})
+
+it("a guest's work is counted after the login, and sent once the app adopts it", async (t) => {
+  const context = await newContext(t)
+  await logIn(context, 'guest-1')
+  await setNetwork(context, false)
+  const page = await open(context)
+  await page.evaluate("start('guest').perform('add', ['draft'], () => {})")
+  await stored(page)
+  await page.evaluate('node.close()')
+  await logIn(context, 'ann')
+  await setNetwork(context, true)
+  await page.evaluate("start('guest').ready")
+  await page.waitForFunction('node.status().unsentByOthers === 1')
+  assert.deepEqual(await page.evaluate('node.getProvisionalState()'), [])
+  await page.evaluate("background.adoptUnsent(node, 'guest-1').then(() => node.settled())")
+  assert.deepEqual(await page.evaluate('node.getState()'), ['ann:draft'])
+  await page.waitForFunction('node.status().unsentByOthers === 0')
+})
 
 const FAILURES = "errors.filter((code) => code === 'STORAGE_FAILED').length"
 

@@ -19,7 +19,7 @@ import {
 import { storedText, untilStored } from './databases.mjs'
 import { closePage, unlocked } from './support.mjs'
 
-for (const offline of [false, true, 'named']) {
+for (const offline of [undefined, 'named']) {
   it(`offline: ${offline}: a closed page's work waits for its user's next login`, async (t) => {
     const [context, room] = [await newContext(t), `closed-${offline}`]
     await closePage(await workOffline(context, offline, room))
@@ -47,12 +47,7 @@ for (const offline of [false, true, 'named']) {
     await logIn(context, 'bob')
     await setNetwork(context, true)
     await page.evaluate("errors.length = 0; dispatchEvent(new Event('online'))")
-    // A node with a name does not connect as somebody else.
-    await page.waitForFunction(
-      offline === 'named'
-        ? '/different user/.test(node.status().reason)'
-        : 'node.status().connected',
-    )
+    await page.waitForFunction('node.status().connected')
     assert.deepEqual(await visit(context, offline, room), ['ann:saved'])
     await closePage(page)
     await logOut(other)
@@ -62,25 +57,23 @@ for (const offline of [false, true, 'named']) {
   })
 }
 
-it("docs/logout.md: Bob does not send Ann's work", async (t) => {
-  const { code } = (await snippets('docs/logout.md')).find(({ code }) => code.includes('signOut'))
-  const signOut = `(async ({ logout }, fetch, location) => {
+it("docs/saving.md: Bob does not send Ann's work", async (t) => {
+  const { code } = (await snippets('docs/saving.md')).find(({ code }) => code.includes('signOut'))
+  const signOut = `(async ({ logout }, fetch) => {
     ${code.replace(/^import .*|^export /gm, '')}
     await signOut()
-  })(background, () => {}, { assign() {} })`
-  for (const offline of [true, 'named', false]) {
-    const [context, room] = [await newContext(t), `signed-out-${offline}`]
-    await closePage(await workOffline(context, offline, room))
-    const page = await open(context, offline)
+  })(background, () => ({ ok: true }))`
+  for (const hasLoggedOut of [true, false]) {
+    const [context, room] = [await newContext(t), `signed-out-${hasLoggedOut}`]
+    await closePage(await workOffline(context, undefined, room))
+    const page = await open(context)
     await unlocked(page)
-    // The other two options protect her work even if the app forgets to log out.
-    if (offline === true) await page.evaluate(signOut)
+    if (hasLoggedOut) await page.evaluate(signOut)
     await logIn(context, 'bob')
     await setNetwork(context, true)
-    assert.deepEqual(await visit(context, offline, room), ['ann:saved'])
+    assert.deepEqual(await visit(context, undefined, room), ['ann:saved'])
     await logIn(context, 'ann')
-    if (offline !== true)
-      assert.deepEqual(await visit(context, offline, room), ['ann:saved', 'ann:unsent'])
+    assert.deepEqual(await visit(context, undefined, room), ['ann:saved', 'ann:unsent'])
   }
 })
 
@@ -93,23 +86,6 @@ it('offline: true: clearing localStorage after the logout does not hand the work
   await logIn(context, 'bob')
   await setNetwork(context, true)
   assert.deepEqual(await visit(context, true, 'cleared'), ['ann:saved'])
-})
-
-it('offline: true: without a logout, work is sent under a new `sub`, with one warning', async (t) => {
-  const context = await newContext(t)
-  await closePage(await workOffline(context, true, 'visits'))
-  await logIn(context, 'visit-2')
-  await setNetwork(context, true)
-  const warnings = []
-  context.on(
-    'console',
-    (message) => /another token's `sub`/.test(message.text()) && warnings.push(message),
-  )
-  await unlocked(await open(context))
-  assert.deepEqual(
-    [await visit(context, true, 'visits'), warnings.length],
-    [['ann:saved', 'visit-2:unsent'], 1],
-  )
 })
 
 it("a page that performs before its first token sends as that token's user", async (t) => {
@@ -165,7 +141,7 @@ it('an open page drops its copy of a deleted room', async (t) => {
   await untilStored(page, 'conflux:room:', (text) => !text.includes('private'))
 })
 
-for (const offline of [false, true]) {
+for (const offline of [undefined, 'named']) {
   it(`offline: ${offline}: work for a deleted room is reported, and never reaches the next room of that name`, async (t) => {
     const [context, room] = [await newContext(t), `recreated-${offline}`]
     const page = await workOffline(context, offline, room)

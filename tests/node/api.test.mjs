@@ -350,9 +350,9 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         ])
         assert.deepEqual(Object.keys(node), [])
         assert.deepEqual(Object.keys(node.status()).toSorted(), [
-          'access', 'adopted', 'clusterSize', 'commitIndex', 'connected', 'counters', 'hasState', 'hidden', 'id', 'isolated', 'lastApplied',
+          'access', 'adopted', 'clusterSize', 'commitIndex', 'connected', 'counters', 'handedBack', 'hasState', 'hidden', 'id', 'isolated', 'lastApplied',
           'lastIndex', 'leaderId', 'learners', 'matchIndex', 'members', 'migrationError', 'paused', 'pending', 'phase', 'present', 'reason', 'role',
-          'running', 'snapshotIndex', 'term', 'waitingForJudge',
+          'running', 'snapshotIndex', 'term', 'unsentByOthers', 'unsentElsewhere', 'waitingForJudge',
         ])
         await node.close()
       })

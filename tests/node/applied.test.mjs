@@ -1,6 +1,7 @@
 // Every error of a perform says whether its action was applied.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
 import { call, judgeToken, secured, sign } from '../relay/backend.mjs'
 import { join } from '../relay/support.mjs'
 
@@ -36,13 +37,18 @@ it('is `no` for what was refused, and `unknown` for what was pending when it tim
   assert.deepEqual(node.getState(), [])
 
   const [closing, revoked] = [await enter(), await enter(judgeToken({ sub: 'gone' }))]
-  for (const one of [closing, revoked]) one.simulate({ isolated: true })
+  // Its frames leave, and never arrive.
+  closing.simulate({ latency: 60_000 })
+  revoked.simulate({ isolated: true })
   await assert.rejects(closing.perform('append', [1], 1), { code: 'TIMEOUT', applied: 'unknown' })
-  await Promise.all([
-    assert.rejects(closing.perform('append', [1]), { code: 'CLOSED', applied: 'unknown' }),
-    closing.close(),
-  ])
-  const pending = assert.rejects(revoked.perform('append', [1]), { applied: 'unknown' })
+  const sent = assert.rejects(closing.perform('append', [1]), {
+    code: 'CLOSED',
+    applied: 'unknown',
+  })
+  await setImmediate()
+  await Promise.all([sent, closing.close()])
+  await assert.rejects(closing.perform('append', [1]), { code: 'CLOSED', applied: 'no' })
+  const pending = assert.rejects(revoked.perform('append', [1]), { applied: 'no' })
   await call(server, 'POST /api/revocations', { token: judgeToken(), body: { sub: 'gone' } })
   await pending
 })

@@ -211,11 +211,25 @@ describe('a change that fails as a whole', () => {
 
   it('has `unconfirmed` instead if it may have been saved', async (t) => {
     const { ann } = await openBoard(t)
-    ann.node.simulate({ isolated: true })
+    ann.node.simulate({ latency: 60_000 })
     await edit(ann, { text: 'Buy tea' })
     ann.node.close()
     await eventually(() => ann.rejected.length > 0)
     const unconfirmed = [{ path: ['todo', 'a', 'text'], value: 'Buy tea' }]
     assert.deepEqual(outcomeOf(ann), [['CLOSED'], { dropped: undefined, unconfirmed }])
   })
+
+  for (const order of ['before', 'after'])
+    it(`has \`dropped\` if it was never sent, and made ${order} the node stopped`, async (t) => {
+      const { ann } = await openBoard(t)
+      ann.node.simulate({ isolated: true })
+      if (order === 'after') await ann.node.close()
+      await edit(ann, { text: 'Buy tea' })
+      ann.node.close()
+      await eventually(() => ann.rejected.length > 0)
+      const dropped = [{ path: ['todo', 'a', 'text'], value: 'Buy tea' }]
+      assert.deepEqual(outcomeOf(ann), [[['CLOSED', dropped]], dropping(...dropped)])
+      const [{ applied, ...entry }] = ann.node.status().handedBack
+      assert.deepEqual([applied, entry.dropped], ['no', dropped])
+    })
 })

@@ -53,7 +53,9 @@ const stub = async (t, options) => {
     options: { channel: {} },
     provisional: () => node.getProvisionalState(),
     pace: (run) => run(),
+    onEmpty() {},
     onStoredAction() {},
+    handedBack: { add() {} },
     onStoredRejection() {},
   }
   node[Symbol.for('conflux.context')] = { host }
@@ -237,7 +239,8 @@ it('keeps what is dispatched on a server, also after an action that changes noth
 })
 
 it('keeps stored actions visible if the node crashes', async (t) => {
-  const { store, node } = await stub(t, { offline: true })
+  const { store, node } = await stub(t)
+  node[Symbol.for('conflux.context')].host.journals = { database: 'logs' }
   node.status = () => ({ phase: 'member' })
   node.perform = () => Promise.reject(Object.assign(new Error(), { code: 'CRASHED' }))
   store.dispatch(added(1))

@@ -247,7 +247,7 @@ it('without onRejected, a warning names the store', async (t) => {
   const page = (await open(t)).create({ onRejected: undefined })
   page.attach('app', wrapped(() => {})[1])
   page.set('app', { cards: cardsOf('a') })
-  assert.match(warned.join(), /^conflux: the store `app` did not take/)
+  assert.match(warned.join(), /^conflux: a change was not shown: the store `app` did not take/)
 })
 
 describe('a store that does show its values is not reported', () => {

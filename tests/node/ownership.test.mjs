@@ -5,171 +5,148 @@ import { it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { modulesDir } from '../modules.mjs'
 
-const { authorOf, compareSubject, firstOwner, isLoggedIn, nextOwner, owns, stampOf } = await import(
+const { authorOf, compareSubject, firstOwner, nextOwner, owns, stampOf } = await import(
   pathToFileURL(path.join(modulesDir, 'ownership.js'))
 )
 
 const URL = 'ws://relay'
-const login = (id, user) => ({ id, users: user ? { [URL]: user } : {} })
-/** The browser's logins, newest first. */
-const logins = (first, ...earlier) => ({ ...first, earlier })
+/** A login whose users were these, the last one still. */
+const login = (id, ...firsts) => ({
+  id,
+  users: { [URL]: firsts.at(-1) },
+  firsts: firsts.length > 0 ? { [URL]: firsts } : undefined,
+})
+/** The browser's logins, newest first. The name `kim@example.com` is bound to `kim`. */
+const logins = (first, ...earlier) => ({
+  ...first,
+  earlier,
+  names: new Map([['kim@example.com', 'kim']]),
+})
 const [NOBODY, ANN] = [logins(login('1')), logins(login('1', 'ann'))]
 const LOGGED_OUT = logins(login('2'), login('1', 'ann'))
 
 const reads = (all, id = all.id) => ({ type: 'login', id, logins: all })
-const token = (subject, all = ANN) => ({ type: 'token', subject, logins: all })
-const [LEAVE, FORGET, MISS] = ['leave', 'forget', 'miss'].map((type) => ({ type }))
-const after = (offline, tokens, ...events) =>
-  events.reduce(nextOwner, firstOwner(URL, offline, tokens, '1'))
-const node = (offline, ...events) => after(offline, () => {}, ...events)
-const anonymous = (...events) => after(false, undefined, ...events)
+const token = (subject) => ({ type: 'token', subject })
+const [LEAVE, FORGET, MISS, REFUSAL, EXPECT] = ['leave', 'forget', 'miss', 'refusal', 'expect'].map(
+  (type) => ({ type }),
+)
+const after = ({ name, hasTokens = true, all = NOBODY }, ...events) =>
+  events.reduce(nextOwner, firstOwner(URL, name, hasTokens, all))
+const node = (...events) => after({}, ...events)
+const userOf = (owner) => stampOf(owner).user
 
-it('a node belongs to its name, its token or the last user, in that order', () => {
-  assert.deepEqual(
-    [
-      node('kim', token('bob')),
-      node(true, token('bob'), reads(ANN)),
-      node(true, reads(ANN)),
-      node(true, reads(NOBODY)),
-      node(true, reads(logins(login('0', 'bob'), login('1', 'ann')))),
-      anonymous(reads(ANN)),
-    ].map(stampOf),
-    ['kim', 'bob', 'ann', null, 'ann', ''].map((user) => ({ user, login: '1' })),
-  )
+it("a node belongs to its token, its name's subject or the last user, in that order", () => {
+  const owners = [
+    after({ name: 'kim@example.com', all: ANN }, token('bob')),
+    after({ name: 'kim@example.com', all: ANN }),
+    after({ name: 'ann', all: LOGGED_OUT }),
+    after({ name: 'new', all: ANN }, reads(ANN)),
+    after({ all: ANN }),
+    node(reads(ANN)),
+    node(reads(NOBODY)),
+    after({ hasTokens: false, all: ANN }),
+    after({ hasTokens: false, name: 'kim@example.com' }),
+  ]
+  const expected = ['bob', 'kim', 'ann', null, 'ann', 'ann', null, '', 'kim@example.com']
+  assert.deepEqual(owners.map(userOf), expected)
 })
 
 it('a logout ends the login of a node that has users, and an older id does not undo it', () => {
+  const owners = [
+    node(token('ann'), reads(LOGGED_OUT), reads(ANN)),
+    node(token('ann'), reads(ANN, '2')),
+    node(token('ann'), LEAVE),
+    after({ hasTokens: false, name: 'kim' }, LEAVE),
+    node(token('ann'), reads(LOGGED_OUT), FORGET),
+    after({ hasTokens: false }, reads(LOGGED_OUT), reads(ANN)),
+    after({ hasTokens: false }, LEAVE),
+  ]
   assert.deepEqual(
-    [
-      node(true, token('ann'), reads(LOGGED_OUT), reads(ANN)),
-      node(true, token('ann'), reads(ANN, '2')),
-      node(true, token('ann'), LEAVE),
-      after('kim', undefined, LEAVE),
-      node(true, reads(NOBODY, '2'), reads(NOBODY, '3'), LEAVE),
-      anonymous(reads(LOGGED_OUT), reads(ANN)),
-      anonymous(LEAVE),
-    ].map(stampOf),
-    [
-      ...['ann', 'ann', 'ann', 'kim'].map((user) => ({ user, login: 'ended' })),
-      { user: null, login: 'ended', ended: '1' },
-      { user: '', login: '2' },
-      { user: '', login: '1' },
-    ],
+    owners.map((owner) => `${userOf(owner)} ${stampOf(owner).login}`),
+    ['ann ended', 'ann ended', 'ann ended', 'kim ended', 'null 2', ' 2', ' 1'],
   )
+  assert.equal(stampOf(node(reads(NOBODY, '2'), reads(NOBODY, '3'), LEAVE)).ended, '1')
 })
 
-it('only a node without a name and with a token function goes on as the next user', () => {
-  const events = [token('ann'), reads(LOGGED_OUT), FORGET]
-  assert.deepEqual(
-    [node(true, ...events), node('ann', ...events), after(true, 'fixed', ...events)].map(stampOf),
-    [{ user: null, login: '2' }, ...Array(2).fill({ user: 'ann', login: 'ended' })],
-  )
-})
-
-it("the last user's token does not begin the next login, unless a newer node has seen it", () => {
-  const loginAfter = (subject, all, ...before) =>
-    stampOf(node(true, ...before, reads(LOGGED_OUT), FORGET, token(subject, all))).login
-  const isBack = logins(login('2', 'ann'), login('1', 'ann'))
-  const cleared = logins(login(''))
-  const unseen = logins(login('2'), login('1'))
+it("the last user's token is a leftover, until something shows a new login", () => {
+  const compare = (subject, all, ...events) =>
+    compareSubject(node(token('ann'), reads(LOGGED_OUT), FORGET, ...events), subject, all)
   assert.deepEqual(
     [
-      loginAfter('ann', LOGGED_OUT),
-      loginAfter('ann', LOGGED_OUT, token('kim')),
-      loginAfter('kim', LOGGED_OUT, token('kim')),
-      loginAfter('bob', ANN),
-      loginAfter('ann', ANN),
-      stampOf(node(true, reads(NOBODY, '2'), FORGET, token('bob', cleared))).login,
-      stampOf(node(true, reads(unseen), token('ann', unseen))).login,
-      loginAfter('bob', LOGGED_OUT),
-      loginAfter('ann', isBack),
-      loginAfter('bob', cleared),
+      compare('ann', LOGGED_OUT),
+      compare('ann', ANN),
+      compare('ann', LOGGED_OUT, MISS),
+      compare('bob', LOGGED_OUT),
+      compare('ann', logins(login('2', 'ann'), login('1', 'ann'))),
+      compare('ann', LOGGED_OUT, REFUSAL),
+      compare('ann', LOGGED_OUT, EXPECT),
     ],
-    [...Array(7).fill('ended'), '2', '2', '2'],
+    [...Array(3).fill('leftover'), ...Array(4).fill('same')],
   )
 })
 
 it('tells what a token of Bob is to each node', () => {
-  const cases = [
-    ['same', node(false, token('bob'))],
-    ['same', node(false, reads(NOBODY), MISS)],
-    ['same', node(true, token('ann'))],
-    ['same', node('bob', reads(ANN), MISS)],
-    ['first', node(false, reads(ANN))],
-    ['first', node(false, MISS, reads(ANN))],
-    ['first', node(false, token('kim'), LEAVE, FORGET, reads(ANN))],
-    ['other', node(false, reads(ANN), MISS)],
-    ['other', node(false, token('ann'))],
-    ['other', node(true, token('ann'), LEAVE)],
-    ['other', node(true, token('bob'), reads(LOGGED_OUT), FORGET, token('kim', LOGGED_OUT))],
-    ['other', node(true, token('ann'), { type: 'pin' })],
-    ['other', node(true, { type: 'pin', subject: 'ann' })],
-    ['wrong', node('ann', token('ann'), MISS)],
-    ['wrong', node('ann', reads(ANN), LEAVE)],
-  ]
-  for (const [expected, owner] of cases)
-    assert.equal(compareSubject(owner, 'bob'), expected, JSON.stringify(owner))
+  const owners = {
+    same: [node(), node(MISS), node(REFUSAL), node(token('bob')), after({ name: 'new' }, MISS)],
+    first: [after({ all: ANN }), after({ name: 'kim@example.com' })],
+    other: [
+      node(token('ann')),
+      after({ all: ANN }, MISS),
+      after({ all: ANN }, REFUSAL),
+      after({ name: 'kim@example.com' }, MISS),
+      after({ name: 'ann', all: ANN }, MISS),
+    ],
+  }
+  for (const [expected, all] of Object.entries(owners))
+    for (const owner of all) assert.equal(compareSubject(owner, 'bob', ANN), expected)
 })
 
-it('a node is logged in until a logout, and again with a token of the next login', () => {
-  const loggedOut = [token('ann'), reads(LOGGED_OUT)]
-  assert.deepEqual(
-    [
-      node(true),
-      node(true, ...loggedOut, FORGET, token('bob', LOGGED_OUT)),
-      node(true, ...loggedOut),
-      node(true, ...loggedOut, FORGET),
-      anonymous(LEAVE),
-      anonymous(reads(LOGGED_OUT)),
-    ].map(isLoggedIn),
-    [true, true, false, false, false, false],
-  )
-})
-
-it('pinning gives a subject only to a node with a token function', () => {
-  const pin = { type: 'pin', subject: 'ann' }
-  assert.deepEqual(
-    [node(true, pin), anonymous(pin), node(true, token('bob'), { type: 'pin' })].map(
-      (owner) => stampOf(owner).user,
-    ),
-    ['ann', '', 'bob'],
-  )
-})
-
-it('work without a user belongs to whoever had a token during its login', () => {
+it('work without a user belongs to the next one who had a token during its login', () => {
+  const all = logins(login('2', 'bob', 'cat'), { id: '1', users: { [URL]: 'ann' } })
   const stamps = [
-    { user: 'kim', login: '1' },
-    { user: null, login: '1' },
-    { user: null, login: 'ended', ended: '1' },
-    { user: null, login: '2' },
-    { user: null, login: '0' },
+    { login: '2', turn: 0 },
+    { login: '2', turn: 1 },
+    { login: '2', turn: 2 },
+    { login: '1' },
+    { login: 'ended', ended: '1' },
+    { login: 'ended' },
   ]
   assert.deepEqual(
-    stamps.map((stamp) => authorOf(node(true), stamp, LOGGED_OUT)),
-    ['kim', 'ann', 'ann', null, null],
+    stamps.map((stamp) => authorOf(URL, { user: null, ...stamp }, all)),
+    ['bob', 'cat', null, 'ann', 'ann', null],
   )
 })
 
 it('tells which stored work a node owns', () => {
-  const [bob, shared] = [node(false, token('bob')), node(true, token('bob'))]
-  const [byAnn, byGuest] = ['ann', null].map((user) => ({ user, login: '1' }))
-  const cases = [
-    [true, bob, {}],
-    [true, bob, { user: 'bob', login: 'ended' }],
-    [true, bob, byGuest],
-    [true, anonymous(), { user: null, login: '0' }],
-    [true, shared, byAnn, true],
-    [true, bob, { user: '', login: '1' }, true],
-    [false, bob, { user: '', login: '1' }, false],
-    [false, node('bob', token('bob')), { user: '', login: '1' }, true],
-    [false, shared, byAnn, false],
-    [false, bob, byAnn, true],
-    [false, bob, { user: null, login: '0' }],
-    [false, anonymous(), byAnn],
-    [false, shared, { user: 'ann', login: 'ended' }, true],
-    [false, nextOwner(shared, { type: 'pin' }), byAnn, true],
-    [false, nextOwner(shared, LEAVE), { user: 'ann', login: 'ended' }, true],
-  ]
-  for (const [expected, owner, stamp, isOffline = false] of cases)
-    assert.equal(owns(owner, stamp, NOBODY, isOffline), expected, JSON.stringify([owner, stamp]))
+  const stamps = {
+    ann: { user: 'ann', name: null, login: '0' },
+    kim: { user: 'kim', name: 'kim@example.com', login: '1' },
+    earlierKim: { user: 'kim@example.com', login: 'ended' },
+    namesake: { user: 'kim@example.com', name: null, login: '1' },
+    named: { user: '17', name: 'new', login: '1' },
+    guest: { user: '', name: null, login: '1' },
+    unknown: { user: null, name: null, login: '1', turn: 0 },
+    orphan: { user: null, name: null, login: 'ended' },
+    unlabelled: {},
+  }
+  const owned = (owner) =>
+    Object.keys(stamps)
+      .filter((name) => owns(owner, stamps[name], NOBODY))
+      .join(' ')
+  assert.deepEqual(
+    [
+      node(token('ann')),
+      node(token('kim')),
+      after({ name: 'new' }),
+      after({ hasTokens: false }),
+      node(token('ann'), reads(LOGGED_OUT), FORGET),
+    ].map(owned),
+    [
+      'ann unknown unlabelled',
+      'kim earlierKim unknown unlabelled',
+      'named unknown unlabelled',
+      'guest unknown orphan unlabelled',
+      '',
+    ],
+  )
 })

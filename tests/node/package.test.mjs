@@ -102,7 +102,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'conflux-wasm/collection': ['changes', 'empty', 'entries', 'get', 'remove', 'removeMany', 'set', 'setMany', 'size', 'update', 'values'],
         'conflux-wasm/history': ['openHistory', 'recordHistory', 'timeline'],
         'conflux-wasm/effects': ['runEffects'],
-        'conflux-wasm/background': ['closeInBackground', 'listUnsent', 'logout', 'pendingInBackground', 'sendUnsent'],
+        'conflux-wasm/background': ['adoptUnsent', 'closeInBackground', 'listUnsent', 'logout', 'pendingInBackground', 'sendUnsent'],
         'conflux-wasm/server': ['createServer', 'deleteRoom', 'revokeAccess', 'serveRooms', 'signToken'],
         'conflux-wasm/backend': ['connectServer', 'deleteRoom', 'revokeAccess'],
         'conflux-wasm/files': ['openFiles'],

@@ -29,7 +29,10 @@ const coreClass = () =>
     calls = []
     now = {
       id: 'a', phase: 'member', role: 'leader', leaderId: 'a', members: ['a'], paused: false, isolated: false, connected: true, pending: 0, access: null, reason: null, waitingForJudge: false, hasState: true, counters: { framesSent: 0 },
+      unsentElsewhere: 0, unsentByOthers: 0, handedBack: [],
     }
+
+    sentBefore = () => Infinity
 
     constructor(options, transport, hooks, initial, hidden) {
       Object.assign(this, { options, transport, hooks, hidden, committed: initial, ahead: initial })

@@ -96,10 +96,11 @@ const NOTICE = '{"max":1000000}'
 const start = ({ isRoom = false, platform = {}, ...more } = {}) => {
   const own = { received: [], changes: 0, reports: [], ends: [], limits: [] }
   const report = (code, message, isEnd) => (isEnd ? own.ends : own.reports).push([code, message])
-  const ignored = ['admitted', 'epoch', 'greeted', 'lost', 'refused', 'secret', 'token']
+  const ignored = ['admitted', 'epoch', 'greeted', 'lost', 'refused', 'secret', 'turnedAway']
   const core = {
     ...Object.fromEntries(ignored.map((name) => [name, () => {}])),
     connection: (hasTokens) => CoreNode.connection(hasTokens),
+    token: () => true,
     limit: (max) => own.limits.push(max),
     access: (access) => (own.access = access),
   }

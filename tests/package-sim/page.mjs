@@ -239,8 +239,9 @@ export class Page {
   /** Dispatches an event of the document or the window. */
   dispatch(target, name, fields = {}) {
     const listeners = (target === 'document' ? this.#document : this.#window).listenersOf(name)
-    const event = { type: name, ...fields }
+    const event = { type: name, preventDefault: () => (event.defaultPrevented = true), ...fields }
     for (const listener of listeners) this.enter(() => listener(event))
+    return event
   }
 
   /** The user leaves the page. A visible one is also told that it is hidden now. */

@@ -11,9 +11,13 @@ import {
   newContext,
   open,
   prepare,
+  site,
 } from '../browser/saving.mjs'
-import { openPage, unlocked } from '../browser/support.mjs'
+import { eventually, openPage, unlocked } from '../browser/support.mjs'
+import { relayWithTokens, sign } from '../node/tokens.mjs'
 import { previous } from './previous.mjs'
+
+const url = await relayWithTokens('--allow-origin', site.origin)
 
 /** Like `open`, with the previous release's package. */
 const openOld = async (context, options, script = 'start().ready') => {
@@ -30,25 +34,51 @@ const openOld = async (context, options, script = 'start().ready') => {
   return page
 }
 
-for (const [name, openFirst, openNext] of [
-  ['a new tab sends the journal of an old one', openOld, open],
-  ['an old tab sends the journal of a new one', open, openOld],
-])
-  it(`${name}, with replaced performs`, async (t) => {
-    const [context, options] = [await newContext(t), KINDS.offline(name.replaceAll(' ', '-'))]
-    const page = await openFirst(context, options, "start().perform('append', ['first'])")
-    await page.evaluate(`(async () => {
-      node.simulate({ isolated: true })
-      for (let i = 1; i <= 100; i++) await void node.perform('append', [i], { latest: 'text' }).catch(() => {})
-      ${append('last')}
-      await node[Symbol.for('conflux.context')].journals.stored()
-      await node.close()
-    })()`)
+const unsentWork = `(async () => {
+  node.simulate({ isolated: true })
+  for (let i = 1; i <= 100; i++) await void node.perform('append', [i], { latest: 'text' }).catch(() => {})
+  ${append('last')}
+  await node[Symbol.for('conflux.context')].journals.stored()
+})()`
+
+for (const [at, [before, after]] of [
+  [false, undefined],
+  [false, 'ann'],
+  [true, undefined],
+  [true, 'ann'],
+  ['ann', undefined],
+  ['ann', 'ann'],
+  ['team:ann', 'team:ann'],
+].entries())
+  it(`work of offline: ${before} reaches only its owner's room with ${after}`, async (t) => {
+    const [context, name] = [await newContext(t), `doc:${at}`]
+    const as = async (sub, offline) => {
+      const token = await sign({ sub, role: 'judge', room: name })
+      return { channel: { name: 'websocket', url, room: name, token }, offline }
+    }
+    const page = await openOld(
+      context,
+      await as('ann', before),
+      "start().perform('append', ['first'])",
+    )
+    await page.evaluate(unsentWork)
+    await page.goto(blank)
     await unlocked(page)
-    await expectState(await openNext(context, options), ['first', 100, 'last'])
+    const bob = await open(context, await as('bob', after && 'bob'))
+    assert.deepEqual(await bob.evaluate('node.settled().then(() => node.getState())'), ['first'])
+    if (before) await bob.waitForFunction('node.status().unsentByOthers === 2')
+    await bob.close()
+    const ann = await open(context, await as('ann', after))
+    await expectState(ann, ['first', 100, 'last'])
+    // The emptied database of that release is deleted.
+    await eventually(ann, async () => {
+      document.dispatchEvent(new Event('visibilitychange'))
+      return !(await indexedDB.databases()).some(({ name }) => name.startsWith('conflux:queue:ws'))
+    })
   })
 
-for (const kind of ['elastic', 'room', 'offline'])
+// A tab of the previous release does not read this one's logs, so a room is tested without them.
+for (const kind of ['elastic', 'room'])
   for (const [first, openers] of [
     ['an old', [openOld, open]],
     ['a new', [open, openOld]],

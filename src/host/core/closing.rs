@@ -32,10 +32,7 @@ impl<S: Clone + PartialEq> Host<S> {
         };
         self.phase = Phase::Closing;
         self.leave();
-        let failure = Failure::new(
-            "CLOSED",
-            "the node was closed before this was settled; it may still take effect",
-        );
+        let failure = Failure::new("CLOSED", "the node was closed before this was settled");
         self.client.end(&failure, Failure::new("CLOSED", "the node is closed"));
         match self.own.filter(|_| patience > 0) {
             Some(own) => {

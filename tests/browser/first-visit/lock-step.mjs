@@ -14,8 +14,8 @@ import { listen } from './site.mjs'
  * @property {() => void} send
  */
 
-/** What a first view must not need: the engine's script, its `.wasm` file and the socket. */
-export const ENGINE = ['sharedengine.js', 'conflux_bg.wasm', 'socket']
+/** What a first view must not need: the engine's scripts, its `.wasm` file and the socket. */
+export const ENGINE = ['sharedengine.js', 'conflux.js', 'offline.js', 'conflux_bg.wasm', 'socket']
 
 /** Reads the receiver from a frame's header: `to` is its fourth number (src/wire/mod.rs). */
 const nameOf = (message) => {

@@ -2,6 +2,9 @@
 // performer and its id.
 import { conflux } from 'conflux-wasm'
 import { closeInBackground, logout } from 'conflux-wasm/background'
+import { allowShortPath } from '../short-path.js'
+
+allowShortPath(conflux)
 
 const methods = {
   add(op, padding) {

@@ -8,7 +8,7 @@ export const MISTAKES = [
     why: 'a recovered perform is performed again, and gets a new id',
     failure: /changed its performId|applied twice|shows an operation twice/,
     file: 'recovery.js',
-    from: "    if (stored && effect === 'load') this.#load(entry, stored, calls).migrate(calls, conversions)\n",
+    from: "    if (stored && effect === 'load') this.#load(entry, stored, calls).amend(calls, conversions)\n",
     to: `    if (stored && state === 'taken') {
       this.#storage.remove(stored)
       for (const call of calls) this.#host.node.perform(call.name, call.args, (error) => error && this.#host.refuse({ ...call, error }))
@@ -36,8 +36,8 @@ export const MISTAKES = [
     failure: /another user|last user's work|is applied as|another token/,
     conditions: { isRoom: true, users: 'logout', offline: true },
     file: 'recovery.js',
-    from: ' && this.#host.options.offline !== true',
-    to: '',
+    from: 'return this.#journals.user.owns(header)',
+    to: 'return true',
   },
   {
     name: 'open-node-changes-user',

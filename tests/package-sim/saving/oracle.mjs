@@ -18,7 +18,8 @@ export class Oracle {
   }
 
   /** Records an operation that a page is about to perform. */
-  add(page, method, { latest, timeout = 60_000 }) {
+  add(page, method, options) {
+    const { latest, timeout = 60_000 } = options
     // A page's clocks count whole milliseconds.
     const [isLatest, expires] = [latest !== undefined, this.world.now + 1000 * (timeout - 2)]
     const op = {
@@ -28,6 +29,7 @@ export class Oracle {
       user: page.user,
       method,
       isLatest,
+      hasTimeout: 'timeout' in options,
       expires,
       codes: [],
       life: this.world.relay.life,
@@ -115,7 +117,7 @@ export class Oracle {
       'CLOSED',
       'TIMEOUT',
       ...(op.method === 'refuse' ? ['METHOD_FAILED'] : []),
-      ...(conditions.offline ? [] : ['NOT_SENT']),
+      ...(conditions.offline && !op.hasTimeout ? [] : ['NOT_SENT']),
       ...(this.world.relay.life > 0 ? ['ROOM_DELETED'] : []),
     ]
     if (!expected.includes(code) && !(code === 'NOT_SENT' && op.page.hasFailedToStore))
@@ -172,11 +174,7 @@ export class Oracle {
    * last token.
    */
   #maySee(page, { user }) {
-    return (
-      user === page.viewer ||
-      (user === this.world.user && this.world.conditions.offline !== 'named') ||
-      this.world.user === undefined
-    )
+    return user === page.viewer || user === this.world.user || this.world.user === undefined
   }
 
   /** After a logout, a page that cannot finish its user's work shows nothing of it any more. */

@@ -1,5 +1,5 @@
 // A browser whose pages leave with pending performs, in a room or an elastic cluster, with and
-// without `offline`, while two users take turns. When the faults have stopped, each user comes back
+// without a log, while two users take turns. When the faults have stopped, each user comes back
 // once, and the oracle checks the result.
 import { Random } from '../random.mjs'
 import { Browser } from './browser.mjs'
@@ -12,7 +12,7 @@ const conditionsOf = (random) => {
   const isRoom = random.chance(7, 8)
   // `switch`: the app does not call logout().
   const users = isRoom ? random.pick(['none', 'logout', 'logout', 'switch']) : 'none'
-  const offline = isRoom && random.pick([false, 'named', users === 'switch' ? false : true])
+  const offline = isRoom && random.pick([false, 'named', true])
   const latest = random.chance(1, 3)
   return {
     isRoom,
@@ -81,7 +81,7 @@ export class SavingWorld extends Browser {
 
   expectsWarning(text) {
     return (
-      /another user of this browser|the worker .* cannot start/.test(text) ||
+      /the worker .* cannot start/.test(text) ||
       (this.conditions.quota && /cannot store the logout/.test(text))
     )
   }
@@ -126,8 +126,8 @@ export class SavingWorld extends Browser {
       const user = page.isRemote ? page.user : this.user
       const fails = !page.isRemote && (!user || (this.isOffline && this.random.chance(1, 2)))
       return this.fetch(page, 'token').then(() => {
-        if (fails) throw new Error('no token')
-        if (offline !== 'named') page.viewer = user
+        if (fails) throw Object.assign(new Error('no token'), !user && { status: 401 })
+        page.viewer = user
         // A closed node does not tell the other pages whose token it is.
         page.hasToken ||= page.node?.status().phase !== 'closed'
         return tokenOf(user)

@@ -1,6 +1,9 @@
 // The application of the scenarios: a list of words, each with the user who has added it.
 import { conflux } from 'conflux-wasm'
 import * as background from 'conflux-wasm/background'
+import { allowShortPath } from '../short-path.js'
+
+allowShortPath(conflux)
 
 const methods = {
   add(word) {

@@ -3,8 +3,7 @@ import assert from 'node:assert/strict'
 import { KINDS, inEach, scenario } from './scene.mjs'
 
 const ROOMS = ['room', 'offline']
-const WITHOUT_OFFLINE =
-  /^error STORAGE_FAILED: .*IndexedDB \((the disk|the site).*without `offline`/
+const WITHOUT_LOG = /^error STORAGE_FAILED: .*IndexedDB \((the disk|the site).*last only a minute/
 
 /** Makes the page's next download fail. */
 const failDownload = ({ global }) => {
@@ -43,13 +42,13 @@ export default [
   }),
 
   scenario(
-    'offline: after a failed write, work is kept as without `offline`',
+    'offline: after a failed write, work is kept as without a log',
     KINDS.offline,
     async (scene) => {
       const tab = await scene.workOffline()
       tab.page.faults.quota = 1
       await tab.add('c')
-      tab.expectSaid(WITHOUT_OFFLINE)
+      tab.expectSaid(WITHOUT_LOG)
       await tab.add('d')
       // A log with a gap would number the later performs wrongly.
       assert.deepEqual(scene.records, [])
@@ -65,7 +64,7 @@ export default [
       const tab = await scene.workOffline()
       tab.page.faults.quota = 1
       await tab.add('c')
-      tab.expectSaid(WITHOUT_OFFLINE)
+      tab.expectSaid(WITHOUT_LOG)
       await tab.closeNodes()
       assert.deepEqual(tab.rejected, ['b'])
     },
@@ -81,7 +80,7 @@ export default [
       await tab.resume(0)
       await tab.add('c')
       await tab.connect(40_000)
-      tab.expectSaid(WITHOUT_OFFLINE)
+      tab.expectSaid(WITHOUT_LOG)
       assert.equal(tab.saved, 'abc')
     },
   ),
@@ -91,7 +90,7 @@ export default [
     tab.breakLogs()
     await tab.start()
     await tab.add('a')
-    tab.expectSaid(WITHOUT_OFFLINE)
+    tab.expectSaid(WITHOUT_LOG)
     assert.equal(tab.saved, 'a')
   }),
 
@@ -102,7 +101,7 @@ export default [
       const tab = await scene.workOffline()
       scene.storage.clear()
       await scene.pass()
-      tab.expectSaid(WITHOUT_OFFLINE)
+      tab.expectSaid(WITHOUT_LOG)
       await tab.add('c')
       await tab.close()
       assert.equal((await scene.open()).saved, 'abc')
@@ -127,7 +126,7 @@ export default [
       await scene.pass()
       tab.expectSaid()
       await tab.add('b')
-      tab.expectSaid(WITHOUT_OFFLINE)
+      tab.expectSaid(WITHOUT_LOG)
       await tab.close()
       assert.equal((await scene.open()).saved, 'ab')
     },
@@ -175,7 +174,7 @@ export default [
     failDownload(tab)
     await tab.start()
     await tab.add('a')
-    tab.expectSaid(/^error CANNOT_LOAD: .*404.*without `offline`/)
+    tab.expectSaid(/^error CANNOT_LOAD: .*404.*last only a minute/)
     assert.equal(tab.saved, 'a')
   }),
 
@@ -220,8 +219,9 @@ export default [
       tab.page.faults.quota = 1
       await tab.add('b', {}, 100)
       await tab.add('c')
-      tab.expectSaid(WITHOUT_OFFLINE)
-      assert.equal(tab.saved, 'a')
+      tab.expectSaid(WITHOUT_LOG)
+      // `b` has left before its write failed.
+      assert.equal(tab.saved, 'ab')
       await scene.pass(1_000)
       assert.equal(tab.saved, 'abc')
     },
@@ -234,7 +234,7 @@ export default [
       const tab = await scene.workOffline()
       tab.page.faults.quota = 1
       await tab.add('c')
-      tab.expectSaid(WITHOUT_OFFLINE)
+      tab.expectSaid(WITHOUT_LOG)
       scene.local.isFull = true
       await tab.freeze()
       await tab.resume()

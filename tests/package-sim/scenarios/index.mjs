@@ -1,9 +1,11 @@
 import deletion from './deletion.mjs'
 import failures from './failures.mjs'
+import handedBack from './handed-back.mjs'
 import leaving from './leaving.mjs'
 import legacy from './legacy.mjs'
 import order from './order.mjs'
 import races from './races.mjs'
+import refusals from './refusals.mjs'
 import unsent from './unsent.mjs'
 import users from './users.mjs'
 import versions from './versions.mjs'
@@ -15,6 +17,8 @@ export const SCENARIOS = {
   races,
   failures,
   users,
+  refusals,
+  'handed back': handedBack,
   deletion,
   unsent,
   versions,

@@ -265,7 +265,7 @@ export default [
     assert.equal(other.status.pending, 0)
   }),
 
-  scenario('`beforeunload` does nothing outside of Firefox', {}, async (scene) => {
+  scenario('`beforeunload` drafts no tail outside of Firefox', {}, async (scene) => {
     const tab = await scene.workOffline()
     await tab.run(() => tab.page.dispatch('window', 'beforeunload'))
     await abort(tab)

@@ -32,7 +32,7 @@ export default [
     await first.connect()
     await first.settle()
     assert.deepEqual([first.saved, first.outcomes.b], ['abcd', 'saved'])
-    await second.resume(0)
+    await second.resume()
     await second.connect(2_000)
     assert.deepEqual([second.saved, second.outcomes.c], ['abcd', 'saved'])
   }),

@@ -247,11 +247,10 @@ export default [
         tab.global.setTimeout(() => {
           scene.user = 'bob'
           tab.global.background.logout()
-          tab.perform('add', 'b')
         })
       }
       await tab.connect()
-      await tab.settle()
+      await tab.add('b')
       assert.equal(tab.authors, 'ann:a bob:b')
     },
   ),

@@ -88,6 +88,7 @@ export class Tab {
     const { page, scene } = this
     await scene.fetch(page, 'token')
     if (page.isRemote) return tokenOf('carol')
+    if (scene.refusal && !page.isOffline) throw Object.assign(new Error('refused'), scene.refusal)
     if (page.isOffline || !scene.user) throw new Error('no token')
     return tokenOf(scene.user)
   }
@@ -152,6 +153,16 @@ export class Tab {
   /** The page's background nodes (common/finishing.js). */
   get jobs() {
     return this.global[Symbol.for('conflux.jobs')]
+  }
+
+  /** The first argument of each perform that the node keeps for its user. */
+  get handedBack() {
+    return Array.from(this.status.handedBack, ({ args }) => args[0]).join(' ')
+  }
+
+  /** Whether the browser would ask before it leaves the page. */
+  get asks() {
+    return Boolean(this.page.dispatch('window', 'beforeunload').defaultPrevented)
   }
 
   get status() {

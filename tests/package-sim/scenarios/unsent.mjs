@@ -1,5 +1,6 @@
 // Stored work of rooms that are not open: `conflux-wasm/background`, and a store's own logout.
 import assert from 'node:assert/strict'
+import { tokenOf } from '../saving/relay.mjs'
 import { scenario } from './scene.mjs'
 import { RELAY_URL as url } from './tab.mjs'
 import { logIn } from './users.mjs'
@@ -18,9 +19,9 @@ const unsent = async (scene, owner) => {
   return rooms.map(({ room, pending }) => `${room}:${pending}`).join(' ')
 }
 
-const sendUnsent = (tab, owner, options) => {
+const sendUnsent = (tab, owner) => {
   const { background, conflux } = tab.global
-  const open = () => tab.create(options)
+  const open = () => tab.create()
   return tab.evaluate(() => background.sendUnsent(conflux, { url, open, ...owner }))
 }
 
@@ -35,11 +36,11 @@ const store = async (scene, words, offline, channel) => {
 }
 
 /** What a store does when it logs out of a room that is not open (store-record.js). */
-const leaveRoom = (tab, offline) => {
+const leaveRoom = (tab) => {
   const platform = tab.global.conflux[Symbol.for('conflux.platform')]
   tab.global.localStorage.removeItem('conflux:users')
   const login = { id: '', users: { [url]: 'ann' } }
-  return tab.evaluate(() => platform.leaveRoom({ url, room: 'list', offline }, login))
+  return tab.evaluate(() => platform.leaveRoom({ url, room: 'list' }, login))
 }
 
 export default [
@@ -50,14 +51,14 @@ export default [
       await leaveDocument(tab)
       await tab.connect(1_000)
       assert.deepEqual([(await scene.remote()).authors, tab.rejected], ['ann:a ann:b ann:c', []])
-      assert.equal(await unsent(scene, { user: 'ann', offline: offline === true }), '')
+      assert.equal(await unsent(scene, { user: 'ann' }), '')
     }),
   ),
 
-  scenario('a document that was left without `offline` is reported', {}, async (scene) => {
+  scenario('a document that was left without a log is reported', {}, async (scene) => {
     const tab = await scene.workOffline()
     await leaveDocument(tab)
-    tab.expectSaid(/^refused add\(b\) v1 OUTCOME_UNKNOWN/)
+    tab.expectSaid(/^refused add\(b\) v1 NOT_SENT no/)
   }),
 
   scenario("a background node does not report another page's work", {}, async (scene) => {
@@ -71,9 +72,8 @@ export default [
     await leaveDocument(tab)
     scene.user = 'bob'
     await tab.connect(6_000)
-    tab.expectSaid(/^warning .*another user of this browser/)
     assert.equal((await scene.remote()).saved, 'a')
-    assert.equal(await unsent(scene, { offline: true, user: 'ann' }), 'list:1')
+    assert.equal(await unsent(scene, { user: 'ann' }), 'list:1')
   }),
 
   scenario('a document that is left after a logout is not sent', USERS, async (scene) => {
@@ -107,12 +107,9 @@ export default [
   scenario('listUnsent() tells rooms and users with colons apart', USERS, async (scene) => {
     await store(scene, 'a', 'ann', { room: 'doc:team' })
     await store(scene, 'bc', 'team:bob', { room: 'doc' })
-    await store(scene, 'd', true, { room: 'doc:1' })
     assert.equal(await unsent(scene, { user: 'ann' }), 'doc:team:1')
     assert.equal(await unsent(scene, { user: 'team:ann' }), '')
     assert.equal(await unsent(scene, { user: 'team:bob' }), 'doc:2')
-    assert.equal(await unsent(scene, { offline: true }), 'doc:1:1')
-    scene.local.clear()
     assert.equal(await unsent(scene, { user: 'bob' }), '')
   }),
 
@@ -129,28 +126,60 @@ export default [
   scenario("sendUnsent() sends only its user's work", OFFLINE, async (scene) => {
     await (await scene.workOffline()).close()
     await logIn(scene, 'bob')
-    assert.equal(await unsent(scene, { offline: true, user: 'bob' }), '')
+    assert.equal(await unsent(scene, { user: 'bob' }), '')
     await logIn(scene, 'ann')
-    assert.deepEqual(await sendUnsent(await scene.blank(), { offline: true, user: 'ann' }), [])
+    assert.deepEqual(await sendUnsent(await scene.blank(), { user: 'ann' }), [])
     assert.equal((await scene.remote()).authors, 'ann:a ann:b')
   }),
 
   scenario('sendUnsent() skips a room until its node has closed', OFFLINE, async (scene) => {
     const tab = await scene.workOffline()
-    assert.deepEqual(await sendUnsent(tab, { offline: true }), [{ room: 'list', pending: 1 }])
+    assert.deepEqual(await sendUnsent(tab, {}), [{ room: 'list', pending: 1 }])
     await tab.closeNodes()
     await tab.connect()
-    assert.deepEqual(await sendUnsent(tab, { offline: true }), [])
+    assert.deepEqual(await sendUnsent(tab, {}), [])
   }),
 
-  scenario("a guest's work is reported after the login, and adopted", USERS, async (scene) => {
-    await store(scene, 'ab', true, { token: undefined })
-    await store(scene, 'c', false, { token: undefined })
-    const tab = await scene.open({ offline: 'ann' })
-    tab.expectSaid(/^warning .*has 2 unsent performs.*call sendUnsent/)
-    await tab.closeNodes()
-    assert.deepEqual(await sendUnsent(tab, { offline: true }, { offline: true }), [])
-    assert.equal((await tab.start({ offline: 'ann' })).authors, 'ann:a ann:b')
+  ...Object.entries({ 'without tokens': '', 'with an id': 'guest-1' }).map(([kind, id]) =>
+    scenario(`the work of a guest ${kind} is adopted only on request`, OFFLINE, async (scene) => {
+      const channel = { token: id ? tokenOf(id) : undefined }
+      await store(scene, 'ab', true, channel)
+      await store(scene, 'c', true, { ...channel, room: 'other' })
+      await store(scene, 'x', true, { token: tokenOf('bob') })
+      const tab = await scene.open()
+      const counts = () => [tab.status.unsentByOthers, tab.status.unsentElsewhere]
+      assert.deepEqual([tab.shown, ...counts()], ['', 3, 0])
+      const from = id ? (user) => user.startsWith('guest-') : ''
+      await tab.evaluate(() => tab.global.background.adoptUnsent(tab.node, from))
+      await scene.pass(1_000)
+      assert.deepEqual([tab.authors, ...counts()], ['ann:a ann:b', 1, 1])
+    }),
+  ),
+
+  scenario('adoptUnsent() takes the work of an open guest page', OFFLINE, async (scene) => {
+    scene.user = 'guest'
+    const tab = await scene.workOffline()
+    scene.user = 'ann'
+    tab.page.isOffline = false
+    await tab.evaluate(() => tab.global.background.adoptUnsent(tab.node, 'guest'))
+    await tab.settle()
+    assert.equal(tab.authors, 'guest:a ann:b')
+  }),
+
+  scenario("a page counts its user's work in rooms that are not open", OFFLINE, async (scene) => {
+    await (await scene.workOffline('bc')).crash()
+    await store(scene, 'x', 'bob')
+    const other = await scene.openOffline({ channel: { room: 'other' } })
+    assert.deepEqual([other.status.pending, other.status.unsentElsewhere], [0, 2])
+    await scene.open({}, 5_000)
+    assert.equal(other.status.unsentElsewhere, 0)
+  }),
+
+  scenario('finished logs of rooms that nobody reopens are deleted', OFFLINE, async (scene) => {
+    await (await scene.workOffline('')).close()
+    assert.notDeepEqual(scene.records, [])
+    await scene.openOffline({ channel: { room: 'other' } })
+    scene.expectEmpty()
   }),
 
   scenario('logout() empties the copies of rooms that are not open', USERS, async (scene) => {
@@ -163,11 +192,10 @@ export default [
   scenario("a store's logout keeps a room's work from the next user", OFFLINE, async (scene) => {
     await (await scene.workOffline()).crash()
     const tab = await scene.blank()
-    await leaveRoom(tab, true)
+    await leaveRoom(tab)
     assert.equal((await scene.openOffline({ offline: false })).saved, '')
     scene.user = 'bob'
     await tab.start()
-    tab.expectSaid(/^warning .*another user of this browser/)
     assert.equal(tab.shown, 'a')
   }),
 
@@ -212,8 +240,8 @@ export default [
     scene.local.items.set('conflux:users', JSON.stringify({ id: '', users }))
     await logIn(scene, undefined)
     scene.local.clear()
-    assert.equal(await unsent(scene, { offline: true, user: 'ann' }), 'list:1')
-    assert.equal(await unsent(scene, { offline: true, user: 'ann', ...channel }), '')
+    assert.equal(await unsent(scene, { user: 'ann' }), 'list:1')
+    assert.equal(await unsent(scene, { user: 'ann', ...channel }), '')
   }),
 
   scenario('a logout closes the node that resends', USERS, async (scene) => {
@@ -244,8 +272,7 @@ export default [
       scene.user = 'bob'
       await (await scene.open({ offline: false })).close()
       await tab.connect(6_000)
-      tab.expectSaid(/^warning .*another user of this browser/)
-      assert.equal(await unsent(scene, { offline: true, user: 'ann' }), 'list:1')
+      assert.equal(await unsent(scene, { user: 'ann' }), 'list:1')
     },
   ),
 ]

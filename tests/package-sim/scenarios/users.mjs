@@ -6,7 +6,6 @@ import { inEach, scenario } from './scene.mjs'
 const ROOMS = ['room', 'offline']
 const USERS = { users: 'logout' }
 const OFFLINE = { ...USERS, offline: true }
-const KEPT = /^warning .*another user of this browser has 1 unsent performs/
 
 /** Logs out in a tab of its own, and logs in as `user`. */
 export const logIn = async (scene, user) => {
@@ -27,7 +26,7 @@ export default [
       const bob = await scene.open()
       await bob.add('c')
       assert.equal(bob.shown, 'ac')
-      if (kind === 'offline') bob.expectSaid(KEPT)
+      assert.equal(bob.status.unsentByOthers, kind === 'offline' ? 1 : 0)
       assert.equal(scene.journalLocks.length, kind === 'offline' ? 1 : 0)
       await bob.close()
       await logIn(scene, 'ann')
@@ -43,7 +42,7 @@ export default [
       const tab = await scene.workOffline()
       await logIn(scene, undefined)
       assert.deepEqual([tab.shown, tab.outcomes.b, tab.rejected], ['', 'OUTCOME_UNKNOWN', []])
-      if (kind === 'offline') tab.expectSaid(KEPT)
+      assert.equal(tab.status.unsentByOthers, kind === 'offline' ? 1 : 0)
       await tab.close()
       scene.user = 'ann'
       assert.equal((await scene.open()).authors, 'ann:a ann:b')
@@ -54,13 +53,13 @@ export default [
   ...inEach(
     ROOMS,
     'an open page goes on as the next user',
-    async (scene, kind) => {
+    async (scene) => {
       const tab = await scene.workOffline()
       await logIn(scene, 'bob')
-      await tab.add('c')
+      await tab.add('x')
       await tab.connect(1_000)
-      assert.equal(tab.authors, 'ann:a bob:c')
-      if (kind === 'offline') return tab.expectSaid(KEPT, KEPT)
+      await tab.add('c')
+      assert.deepEqual([tab.authors, tab.outcomes.x], ['ann:a bob:c', 'UNAUTHORIZED'])
       await tab.disconnect()
       await tab.add('d')
       await logIn(scene, 'dan')
@@ -77,13 +76,48 @@ export default [
     assert.deepEqual([tab.shown, tab.status.pending, scene.journalLocks], ['', 0, []])
   }),
 
-  scenario('a connected page finishes as the old user', USERS, async (scene) => {
-    const tab = await scene.open()
-    await logIn(scene, 'bob')
-    await tab.add('a')
-    assert.equal(tab.authors, 'ann:a')
-    await tab.disconnect()
+  ...[true, 'ann'].map((offline) =>
+    scenario(`offline: ${offline}: a logout disconnects a page at once`, USERS, async (scene) => {
+      const tab = await scene.open({ offline })
+      await tab.add('a')
+      // The session is still valid.
+      await (await scene.blank()).logout()
+      await scene.pass(5)
+      assert.deepEqual([tab.shown, tab.status.connected], ['', false])
+      await scene.pass(60_000)
+      assert.deepEqual([tab.shown, tab.status.connected], ['', false])
+      // Only a new page can tell that Ann has logged in again.
+      await scene.open()
+      assert.deepEqual([tab.shown, tab.status.connected], ['a', true])
+    }),
+  ),
+
+  scenario('a page that stores nothing follows its user too', USERS, async (scene) => {
+    const tab = await scene.workOffline('b', { storage: 'memory' })
+    scene.user = 'bob'
+    await tab.connect()
+    assert.deepEqual([tab.authors, tab.outcomes.b, tab.handedBack], ['ann:a', 'NOT_SENT', ''])
+    assert.deepEqual([[...scene.local.items], scene.records], [[], []])
+    await (await scene.blank()).logout()
+    await scene.pass(5)
+    assert.deepEqual([tab.shown, tab.status.connected], ['', false])
+  }),
+
+  scenario('reconnect() after a logout takes the same user back', OFFLINE, async (scene) => {
+    const tab = await scene.workOffline()
+    await tab.logout()
+    await tab.connect(2_000)
     assert.equal(tab.shown, '')
+    await tab.run(() => tab.node.reconnect(), 2_000)
+    assert.equal(tab.authors, 'ann:a ann:b')
+  }),
+
+  scenario('a page with a fixed token stays empty after a logout', OFFLINE, async (scene) => {
+    const tab = await scene.open({ channel: { token: tokenOf('ann') } })
+    await tab.add('a')
+    await logIn(scene, 'bob')
+    await tab.run(() => tab.node.reconnect(), 60_000)
+    assert.deepEqual([tab.shown, tab.status.connected], ['', false])
   }),
 
   scenario('a page learns of a logout from localStorage alone', USERS, async (scene) => {
@@ -99,7 +133,7 @@ export default [
     await tab.logout()
     await scene.pass()
     tab.expectSaid(/^warning .*cannot store the logout/, /^error STORAGE_FAILED/)
-    assert.deepEqual([tab.shown, tab.outcomes.b, tab.rejected], ['', 'OUTCOME_UNKNOWN', ['b']])
+    assert.deepEqual([tab.shown, tab.outcomes.b, tab.rejected], ['', 'NOT_SENT', ['b']])
   }),
 
   scenario('a full localStorage that cannot name the user is reported', USERS, async (scene) => {
@@ -145,18 +179,25 @@ export default [
     assert.equal(tab.status.pending, 0)
   }),
 
-  ...['an open', 'a closed'].map((state) =>
-    scenario(
-      `offline: without a logout, ${state} page's work gets the new sub`,
-      OFFLINE,
-      async (scene) => {
-        let tab = await scene.workOffline()
-        if (state === 'a closed') await tab.close()
-        scene.user = 'bob'
-        tab = await (state === 'a closed' ? scene.open({}, 1_000) : tab.connect())
-        assert.equal(tab.authors, 'ann:a bob:b')
-        tab.expectSaid(/^warning .*saved under another token's `sub`/)
-      },
+  ...['an open', 'a closed'].flatMap((state) =>
+    [true, 'ann', 'ann@example.com'].map((offline) =>
+      scenario(
+        `offline: ${offline}: without a logout, ${state} page's work stays its author's`,
+        USERS,
+        async (scene) => {
+          await (await scene.workOffline('', { offline })).close()
+          let tab = await scene.openOffline({ offline })
+          await tab.add('b')
+          if (state === 'a closed') await tab.close()
+          scene.user = 'bob'
+          tab = await (state === 'a closed' ? scene.open({ offline }, 1_000) : tab.connect(1_000))
+          await tab.add('c')
+          assert.deepEqual([tab.shown, tab.status.unsentByOthers], ['ac', 1])
+          await tab.close()
+          scene.user = 'ann'
+          assert.equal((await scene.open({ offline }, 1_000)).authors, 'ann:a bob:c ann:b')
+        },
+      ),
     ),
   ),
 
@@ -165,7 +206,7 @@ export default [
     await logIn(scene, 'bob')
     scene.local.clear()
     const bob = await scene.open()
-    bob.expectSaid(KEPT)
+    assert.equal(bob.status.unsentByOthers, 1)
     await bob.close()
     await logIn(scene, 'ann')
     assert.equal((await scene.open()).authors, 'ann:a ann:b')
@@ -179,21 +220,10 @@ export default [
     await logIn(scene, 'bob')
     scene.local.clear()
     const bob = await scene.open()
-    bob.expectSaid(KEPT)
+    assert.equal(bob.status.unsentByOthers, 1)
     await bob.close()
     await logIn(scene, 'ann')
     assert.equal((await scene.open()).authors, 'ann:a')
-  }),
-
-  scenario("a named node refuses another user's token", USERS, async (scene) => {
-    const tab = await scene.workOffline('b', { offline: 'ann' })
-    scene.user = 'bob'
-    await tab.connect(2_000)
-    assert.deepEqual([tab.saved, tab.outcomes.b], ['a', 'pending'])
-    await tab.close()
-    assert.equal((await scene.open({ offline: 'bob' })).shown, 'a')
-    scene.user = 'ann'
-    assert.equal((await scene.open({ offline: 'ann' })).authors, 'ann:a ann:b')
   }),
 
   scenario("another user's expired work is kept for 30 days", USERS, async (scene) => {
@@ -240,27 +270,15 @@ export default [
   ...inEach(
     ROOMS,
     'destroy() after a logout deletes the withheld work',
-    async (scene, kind) => {
+    async (scene) => {
       const tab = await scene.workOffline()
       await logIn(scene, undefined)
       await tab.evaluate(() => tab.node.destroy())
       await scene.pass()
-      if (kind === 'offline') tab.expectSaid(KEPT)
       scene.expectEmpty()
     },
     USERS,
   ),
-
-  scenario('offline: several journals of another sub cause one warning', OFFLINE, async (scene) => {
-    await (await scene.workOffline()).close()
-    const second = await scene.openOffline()
-    await second.add('c')
-    await second.close()
-    scene.user = 'bob'
-    const tab = await scene.open({ channel: { token: tokenOf('bob') } }, 1_000)
-    tab.expectSaid(/^warning .*saved under another token's `sub`/)
-    assert.equal(tab.authors, 'ann:a bob:b bob:c')
-  }),
 
   scenario('offline: a log gets its user with the first token', OFFLINE, async (scene) => {
     const tab = await scene.openOffline()
@@ -279,15 +297,15 @@ export default [
       await logIn(scene, 'bob')
       await tab.resume()
       assert.deepEqual([tab.shown, tab.outcomes.b], ['', 'OUTCOME_UNKNOWN'])
-      if (kind === 'offline') tab.expectSaid(KEPT)
+      assert.equal(tab.status.unsentByOthers, kind === 'offline' ? 1 : 0)
     },
     USERS,
   ),
 
   scenario('a store that logs out hides its pending work', USERS, async (scene) => {
     const tab = await scene.workOffline()
-    const { journals } = tab.node[Symbol.for('conflux.context')]
-    await tab.run(() => (journals.user.leave(), journals.logins.handleOutage()))
+    const { host } = tab.node[Symbol.for('conflux.context')]
+    await tab.run(() => host.logOut(async () => {}))
     assert.deepEqual([tab.outcomes.b, scene.tails.length], ['OUTCOME_UNKNOWN', 1])
   }),
 
@@ -309,21 +327,9 @@ export default [
     scene.local.items.set('conflux:login', '{"id":"1"}')
     scene.user = 'bob'
     const bob = await scene.open()
-    bob.expectSaid(KEPT)
+    assert.equal(bob.status.unsentByOthers, 1)
     assert.equal(bob.shown, 'a')
   }),
-
-  scenario(
-    "offline: the warning also comes if the new sub's page was first",
-    OFFLINE,
-    async (scene) => {
-      await (await scene.workOffline()).close()
-      scene.user = 'bob'
-      await (await scene.open({ offline: false })).close()
-      const tab = await scene.open({}, 1_000)
-      tab.expectSaid(/^warning .*saved under another token's `sub`/)
-    },
-  ),
 
   scenario(
     'a page learns of a logout although localStorage is cleared at once',

@@ -3,6 +3,7 @@ import { Delay } from '../channels/delay.js'
 import { fail } from '../common/errors.js'
 import { describe, invalid, plain } from '../common/options.js'
 import { notice } from './events.js'
+import { HandedBackList } from './handed-back.js'
 import { NodeHost } from './host.js'
 import { Machine } from './machine.js'
 import { Presence } from './presence.js'
@@ -143,6 +144,8 @@ export class Context {
    * @type {Map<string, number>}
    */
   rejections = new Map()
+  /** @type {Error | undefined} The performs that a `latest` one has replaced share its error. */
+  lastRejection
   /** A background node has emitted `rejected` for each pending perform, and is closing. */
   hasHandedBack = false
   /**
@@ -172,6 +175,12 @@ export class Context {
   denial
   /** @type {Set<() => void>} */
   onAdmission = new Set()
+  /** @type {Set<(keepsWork?: boolean) => void>} */
+  onEmpty = new Set()
+  /** Stored work that this node does not send (storage/journals/tally.js). */
+  unsent = { unsentElsewhere: 0, unsentByOthers: 0 }
+  /** @type {HandedBackList} */
+  handedBack = new HandedBackList(this)
   /** @type {Set<(action: any) => void>} */
   onStoredAction = new Set()
   /** @type {Set<(refusal: import('./events.js').Refusal) => void>} */
@@ -201,8 +210,8 @@ export class Context {
   now = () => this.channel?.now?.() ?? Date.now()
   destroying = false
   isEmitting = false
-  /** @type {Pick<Status, 'leaderId' | 'members'> & { status: string }} */
-  emitted = { leaderId: null, members: [], status: '' }
+  /** @type {Pick<Status, 'leaderId' | 'members' | 'handedBack'> & { status: string }} */
+  emitted = { leaderId: null, members: [], status: '', handedBack: this.handedBack.entries }
   /** @type {Listeners} */
   subscribers = new Set()
   listeners = /** @type {Record<EventName, Listeners>} */ (
@@ -281,10 +290,23 @@ export class Context {
    */
   completeStatus(core) {
     const reason = core.connected ? null : (this.channel?.reason ?? null)
-    const status = { ...core, access: this.access, reason }
+    const handedBack = this.handedBack.entries
+    const status = { ...core, ...this.unsent, handedBack, access: this.access, reason }
     status.waitingForJudge = status.role === 'guest' && status.connected && !status.leaderId
     status.pending = this.#userPending(core.pending)
     return status
+  }
+
+  /** Whether the page has work that only its memory keeps for longer than a minute. */
+  get wouldLoseWork() {
+    const { journals, tickets, options, handedBack, host } = this
+    const isKept =
+      journals?.writer.isSaved && (journals.set.own.database || options.kind !== 'room')
+    const isShared = options.channel?.name !== 'memory'
+    if (isShared && !isKept && tickets.performs.size > 0) return true
+    const hasUnstored =
+      journals?.set.isStored && !journals.user.isAway && handedBack.inMemory.length > 0
+    return Boolean(hasUnstored || host.uploads?.hasUnstored)
   }
 
   /** `status().pending`, without the cost of the other fields. */

@@ -1,5 +1,5 @@
 // Calls subscribers and event listeners.
-import { call, fail, withApplied } from '../common/errors.js'
+import { call, fail, reportUnhandled, withApplied } from '../common/errors.js'
 import { wantsCopy } from '../common/listeners.js'
 
 /** @import { Context, EventName } from './context.js' */
@@ -17,6 +17,8 @@ const BUSY = [
   'matchIndex',
   'framesSent',
   'framesReceived',
+  // It is compared by reference.
+  'handedBack',
 ]
 
 /** @type {(context: Context, event: EventName, value: unknown) => void} */
@@ -37,6 +39,14 @@ export const notifySubscribers = (context) => {
 }
 
 /**
+ * Adds a rejected perform to the node's list. Documents and stores add theirs in their own terms.
+ * @type {(context: Context, refusal: Refusal) => void}
+ */
+export const handBack = ({ machine, handedBack }, { name, args, error }) => {
+  if (!machine.hooks.plain) handedBack.add(withApplied(error), { method: name, args })
+}
+
+/**
  * Emits `rejected` for a perform whose promise has rejected, unless an equal error has just
  * occurred, the perform is stored and will be sent, or it has been handed back already.
  * @type {(context: Context, refusal: Refusal) => void}
@@ -44,6 +54,8 @@ export const notifySubscribers = (context) => {
 export const emitRejected = (context, refusal) => {
   const { rejections, tickets } = context
   if (tickets.stored.has(refusal.error) || context.hasHandedBack) return
+  if (refusal.error !== context.lastRejection) handBack(context, refusal)
+  context.lastRejection = refusal.error
   const now = Date.now()
   for (const [message, time] of rejections) if (now - time > SAME_CAUSE) rejections.delete(message)
   const isNew = !rejections.has(refusal.error.message)
@@ -57,14 +69,13 @@ export const emitRejected = (context, refusal) => {
  * @type {(context: Context, refusal: Refusal) => void}
  */
 export const emitStoredRejection = (context, refusal) => {
-  const { name, args, error } = refusal
+  const { name, error } = refusal
   withApplied(error)
+  handBack(context, refusal)
   emit(context, 'rejected', refusal)
   for (const listener of [...context.onStoredRejection]) call(listener, refusal)
   if (context.listeners.rejected.size + context.onStoredRejection.size === 0)
-    console.warn(
-      `conflux: a perform that an earlier page saved was refused: ${name}(${JSON.stringify(args)}): ${error.message}`,
-    )
+    reportUnhandled(error, `\`${name}\` of an earlier page was rejected`, 'Listen for `rejected`')
 }
 
 /**
@@ -102,16 +113,18 @@ export const resetField = (context) => {
  */
 export const emitStatus = (context) => {
   const status = context.node.status()
-  const { leaderId, members } = status
+  const { leaderId, members, handedBack } = status
   const last = context.emitted
   context.emitted = {
     leaderId,
     members,
+    handedBack,
     status: JSON.stringify(status, (key, value) => (BUSY.includes(key) ? undefined : value)),
   }
   if (leaderId !== last.leaderId) emit(context, 'leader', leaderId)
   if (String(members) !== String(last.members)) emit(context, 'members', members)
-  if (context.emitted.status !== last.status) emit(context, 'status', context.node.status())
+  if (context.emitted.status !== last.status || handedBack !== last.handedBack)
+    emit(context, 'status', context.node.status())
 }
 
 /**

@@ -1,5 +1,5 @@
 // Callbacks from the core (src/host/web/hooks.rs).
-import { fail, withApplied } from '../common/errors.js'
+import { asUnsent, fail, withApplied } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
 import { withBudget } from '../common/work.js'
 import { MIGRATE_OR_START_OVER, lacksField } from '../storage/owner.js'
@@ -16,6 +16,8 @@ import { retire } from './shutdown.js'
  * (`OLDEST_STATES` in src/host/web/mod.rs).
  */
 const LONG_QUEUE = 1024
+/** After these errors, another page may send a perform that this one has not. */
+const IN_DOUBT = ['TIMEOUT', 'OUTCOME_UNKNOWN']
 
 /**
  * An event's `action` field, which snapshots lack.
@@ -131,7 +133,10 @@ export const createHooks = (context) => {
       // A removed user gets no outcome of what they have sent.
       const hasStopped = context.core.status().phase === 'refused'
       const isCutOff = code === 'FORBIDDEN' && context.denial === 'forbidden'
-      const error = withApplied(fail(code, message), hasStopped || isCutOff)
+      const isUnsent =
+        tickets.performs.has(ticket) && ticket >= core.sentBefore() && !IN_DOUBT.includes(code)
+      const failure = fail(code, message)
+      const error = isUnsent ? asUnsent(failure) : withApplied(failure, hasStopped || isCutOff)
       // The core and other nodes know only its text. Here it also says where in the user's code it
       // was thrown.
       if (machine.thrown?.message === message) error.cause = machine.thrown

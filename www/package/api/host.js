@@ -1,6 +1,7 @@
 // What the package's extensions may use of a node, besides its public API. Files, history, stores
 // and the other bindings get it from `hostOf`, and never see the node's `Context`.
-import { emit, emitPending, emitStoredRejection } from './events.js'
+import { call } from '../common/errors.js'
+import { emit, emitPending, emitStatus, emitStoredRejection, handBack } from './events.js'
 import { readSaved } from './saved.js'
 
 /** @import { Channel } from '../common/channel.js' */
@@ -124,10 +125,11 @@ export class NodeHost {
 
   /**
    * Who owns stored work. Set where the browser stores pending performs.
-   * @type {Pick<Journals, 'user' | 'owns' | 'ownId'> | undefined}
+   * @type {Pick<Journals, 'user' | 'owns' | 'ownId' | 'database'> | undefined}
    */
   get journals() {
-    return this.#context.journals
+    const { journals } = this.#context
+    return journals?.set.isStored ? journals : undefined
   }
 
   /** What has let the node into its room: `undefined` until then, and `null` after a refusal. */
@@ -147,6 +149,38 @@ export class NodeHost {
   onAdmission(listener) {
     const listeners = this.#context.onAdmission.add(listener)
     return () => void listeners.delete(listener)
+  }
+
+  /**
+   * Calls the listener just before the node stops showing its user's data, because that user has
+   * left. Returns a function that removes it.
+   * @param {(keepsWork?: boolean) => void} listener `keepsWork`: the page had only presumed that
+   *   user, and what was done in it is the new one's.
+   */
+  onEmpty(listener) {
+    const listeners = this.#context.onEmpty.add(listener)
+    return () => void listeners.delete(listener)
+  }
+
+  /** What the node keeps for its user after a rejection. */
+  get handedBack() {
+    return this.#context.handedBack
+  }
+
+  /** Stored work that the node does not send. */
+  get unsent() {
+    return this.#context.unsent
+  }
+
+  set unsent(counts) {
+    this.#context.unsent = counts
+    emitStatus(this.#context)
+  }
+
+  /** The user has changed, or what was handed back. */
+  refreshStatus() {
+    this.#context.handedBack.refresh()
+    emitStatus(this.#context)
   }
 
   /**
@@ -206,6 +240,7 @@ export class NodeHost {
 
   /** @param {Refusal} refusal */
   emitRejected(refusal) {
+    handBack(this.#context, refusal)
     emit(this.#context, 'rejected', refusal)
   }
 
@@ -237,10 +272,11 @@ export class NodeHost {
    */
   logOut(forgetRoom) {
     const { journals, storage, channel } = this.#context
-    journals?.user.leave()
+    journals?.user.refresh()
+    journals?.user.handle({ type: 'leave' })
     storage?.stop?.()
     const forgetting = forgetRoom()
-    if (!channel?.connected) journals?.logins.handleOutage()
+    if (!channel?.connected) journals?.logins.finishLogout()
     return forgetting
   }
 }
@@ -256,13 +292,19 @@ export class JournalHost extends NodeHost {
     this.migratePerform = migratePerform
     this.isRoom = context.options.kind === 'room'
     this.tickets = context.tickets
-    this.channel = /** @type {Pick<Channel, 'connected' | 'changeSecret'>} */ (context.channel)
+    this.channel = /** @type {Channel} */ (context.channel)
     /** @type {() => Core} */
     this.core = () => context.core
     /** @type {(refusal: Refusal) => void} Reports the rejection of a stored perform. */
     this.refuse = (refusal) => emitStoredRejection(context, refusal)
     /** @type {(action: unknown) => void} Reports the action of a stored perform. */
     this.accept = (action) => context.onStoredAction.forEach((listener) => listener(action))
+    /** @param {boolean} [keepsWork] See `onEmpty`. */
+    this.empty = (keepsWork) => {
+      for (const listener of [...context.onEmpty]) call(listener, keepsWork)
+      if (!keepsWork) context.handedBack.inMemory = []
+      context.unsent = { unsentElsewhere: 0, unsentByOthers: 0 }
+    }
     /** The name of the room's cached copy, if the node has one. */
     this.copyName = () => context.storage?.name
     /** @param {number} version */

@@ -30,6 +30,8 @@ export const submit = (
   { timeout, optimistic, latest, combine, sendAs, onPredict, isEffect },
 ) => {
   const { machine, tickets } = context
+  context.channel?.performed?.()
+  context.journals?.logins.checkPerform()
   const series = latest === undefined ? undefined : tickets.series(name, latest)
   const earlier = combine && context.core.replaceable(series?.key)
   if (series && earlier) {
@@ -55,7 +57,6 @@ export const submit = (
   tickets.performs.set(ticket, { name, args: withNulls(args) })
   if (series) tickets.join(ticket, series, replaced)
   context.journals?.update()
-  context.channel?.performed?.()
   warnNearLimit(context, name, series)
   if (optimistic ?? context.options.optimistic) resetField(context)
   emitProvisional(context)

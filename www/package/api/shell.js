@@ -19,6 +19,9 @@ import { start } from './startup.js'
 const MAX_BROADCAST = 1024
 const PERFORM_OPTIONS = ['timeout', 'optimistic', 'latest', 'combine', 'sendAs', 'onPredict']
 
+/** @param {api.Status} status */
+const keyOf = (status) => JSON.stringify({ ...status, handedBack: undefined })
+
 /**
  * Creates the `conflux` function.
  * @param {() => CoreClass} load Returns the core's class; called when a node is created.
@@ -291,7 +294,8 @@ class Conflux {
   status() {
     const status = this.#context.completeStatus(this.#context.core.status())
     this.#context.shownPending = Math.max(this.#context.shownPending, status.pending)
-    if (JSON.stringify(status) !== JSON.stringify(this.#context.status))
+    const last = this.#context.status
+    if (status.handedBack !== last?.handedBack || keyOf(status) !== keyOf(last))
       this.#context.status = status
     return this.#context.status
   }
@@ -324,6 +328,7 @@ class Conflux {
   }
 
   reconnect() {
+    this.#context.journals?.user.handle({ type: 'expect' })
     // The caller may be a listener, which runs while the channel handles a failure.
     queueMicrotask(() => this.#context.closing || this.#context.channel?.reconnect?.())
   }

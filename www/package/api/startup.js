@@ -7,6 +7,7 @@ import { Records } from '../storage/records.js'
 import { Builds } from './builds.js'
 import { notice } from './events.js'
 import { crashed, guard } from './guard.js'
+import { NOTHING } from './handed-back.js'
 import { createHooks } from './hooks.js'
 import { JournalHost } from './host.js'
 import { replaceEarlierRun } from './hot.js'
@@ -46,6 +47,9 @@ const NOWHERE = {
   clusterSize: 0,
   present: 0,
   pending: 0,
+  unsentElsewhere: 0,
+  unsentByOthers: 0,
+  handedBack: NOTHING,
   connected: false,
   access: null,
   reason: null,
@@ -75,11 +79,6 @@ export const start = (context, options) => {
   context.state = context.provisional = initial
   const elastic = checked.kind === 'elastic'
   const isRoom = checked.kind === 'room'
-  if (isRoom && (checked.offline ?? false) !== false) {
-    const lacks = context.platform.journals ? context.platform.missing() : 'a browser'
-    if (lacks) throw fail('UNSUPPORTED', `\`offline\` needs ${lacks}: remove the option`)
-    if (context.platform.isDenied?.()) checked.offline = false
-  }
   const earlier = [...jobs()].flatMap((job) => job.blocks(checked) || [])
   // Bundlers replace `process.env.NODE_ENV`, and only they have a `hot`.
   if (options.hot && process.env.NODE_ENV !== 'production')
@@ -127,13 +126,10 @@ export const start = (context, options) => {
       context.storage = new Records(openStorage(), context.core, () => connect(context))
     else if (isDeferred) connect(context)
   })
-  const isOffline = (checked.offline ?? false) !== false
-  if (
-    isOffline ||
-    (checked.storage !== 'memory' && ['broadcast', 'websocket'].includes(options.channel?.name))
-  ) {
+  if (['broadcast', 'websocket'].includes(options.channel?.name)) {
     const host = new JournalHost(context, options.migratePerform)
     context.journals = context.platform.journals?.(host, context.background)
+    context.handedBack.refresh()
   }
   if (isCopied)
     context.storage = context.platform.copy?.(
@@ -149,11 +145,7 @@ export const start = (context, options) => {
       },
       context.journals,
     )
-  if (options.offline && !checked.offline)
-    queueMicrotask(() =>
-      notice(context, 'error', 'STORAGE_FAILED', `\`offline\` is ignored, because ${DENIED}`),
-    )
-  context.page = context.platform.watchPage?.(context.core, elastic)
+  context.page = context.platform.watchPage?.(context.core, elastic, () => context.wouldLoseWork)
 }
 
 /** @type {(context: Context, step: Callback) => unknown} */

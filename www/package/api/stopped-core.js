@@ -1,5 +1,6 @@
 // A node's `core` is in one of three states: absent, running (the guarded WebAssembly object), or
 // stopped. Channels, storage and timers call it in all three, so the other two ignore commands.
+import { asUnsent } from '../common/errors.js'
 
 /** @import { CoreNode } from '../types/asks.js' */
 /** @import { Status } from '../types/index.js' */
@@ -44,7 +45,7 @@ export const stoppedCore = (context, { error, status, close }) => {
     pending: () => status().pending,
     connected: () => status().connected,
     perform(ticket) {
-      refuse(ticket)
+      queueMicrotask(() => context.tickets.settle(ticket, asUnsent(error)))
       return 0
     },
     performer: ignore,
@@ -54,6 +55,7 @@ export const stoppedCore = (context, { error, status, close }) => {
     acceptedBytes: () => 0,
     firstBytes: ignore,
     storedBefore: () => 0,
+    sentBefore: () => Infinity,
     lastSaved: () => [],
     predictions: () => [],
     broadcast: () => false,

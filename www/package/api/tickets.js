@@ -1,5 +1,5 @@
 // Performs and reads that wait for their outcome. The core knows each by its ticket, a number.
-import { INTERRUPTIONS, call, withApplied } from '../common/errors.js'
+import { INTERRUPTIONS, asUnsent, call, withApplied } from '../common/errors.js'
 
 /** @import { ConfluxError } from '../types/index.js' */
 
@@ -42,8 +42,10 @@ export class Tickets {
    * @type {Map<number, { name: string, args: unknown[], isStored?: boolean }>}
    */
   performs = new Map()
-  /** With `offline`: the pending performs with a lower ticket are in storage. */
+  /** With a log: the pending performs with a lower ticket are in storage. */
   storedBefore = 0
+  /** The core's `sentBefore` when the room was found deleted, which later steps cannot change. */
+  sentBefore = Infinity
   /**
    * The errors of performs that stay in storage, and will be sent.
    * @type {WeakSet<Error>}
@@ -127,6 +129,7 @@ export class Tickets {
    */
   settle(ticket, error, value) {
     withApplied(error)
+    if (error?.code === 'ROOM_DELETED' && ticket >= this.sentBefore) error = asUnsent(error)
     const isStored = ticket < this.storedBefore && this.performs.has(ticket)
     if (error && isStored && INTERRUPTIONS.includes(error.code ?? '')) {
       // A copy, because performs that are not stored may get the same error.

@@ -77,6 +77,7 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
       },
       admitted(admission, denial) {
         if (context.admission?.isRevoked && denial === 'forbidden') context.core.revoked()
+        if (admission && !admission.token) context.journals?.logins.handleAdmission()
         context.admission = admission
         context.denial = denial
         for (const listener of [...context.onAdmission]) listener()
@@ -100,8 +101,9 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
         dropCopy()
         return false
       },
-      token: (token) => context.journals?.logins.useToken(token),
-      lost: () => context.journals?.logins.handleOutage(),
+      token: (token) => context.journals?.logins.useToken(token) ?? true,
+      turnedAway: (subject) => context.journals?.logins.handleRefusal(subject),
+      lost: () => context.journals?.logins.finishLogout(),
       refused: () => context.closing || context.storage?.refuse?.(),
     },
   )

@@ -37,8 +37,9 @@ const wake = (id, ms) => {
  * `suspends`, the core releases its locks and storage before the page may be frozen.
  * @param {Core} core
  * @param {boolean} suspends
+ * @param {() => boolean} wouldLoseWork The browser then asks before it leaves the page.
  */
-export const watchPage = (core, suspends) => {
+export const watchPage = (core, suspends, wouldLoseWork) => {
   if (typeof document === 'undefined') return { wake() {}, end() {} }
   const id = ++nextPage
   timers.set(id, () => core.turn(true))
@@ -46,6 +47,7 @@ export const watchPage = (core, suspends) => {
   /** @type {Listeners} */
   const listeners = [
     [document, 'visibilitychange', () => isLeaving || core.visible(!document.hidden)],
+    [globalThis, 'beforeunload', (event) => wouldLoseWork() && event.preventDefault()],
   ]
   // A room writes its copy at once when the page is hidden.
   const writeCopy = () => {
@@ -115,6 +117,29 @@ export const onReturn = (callback) => {
     [globalThis, 'online', callback],
     [globalThis, 'offline', callback],
   ])
+}
+
+/**
+ * Calls back when the page is frozen or enters the back/forward cache, and when it runs again.
+ * Returns a function that ends this.
+ * @param {(isAway: boolean) => void} callback
+ */
+export const onAway = (callback) => {
+  if (typeof document === 'undefined') return () => {}
+  const [leave, resume] = [() => callback(true), () => callback(false)]
+  /** @param {PageTransitionEvent} event A listener that is added now runs after the app's. */
+  const leaveLast = ({ persisted }) =>
+    persisted && addEventListener('pagehide', leave, { once: true })
+  const stopFirst = listen([[globalThis, 'pagehide', leaveLast]], { capture: true })
+  const stopOthers = listen([
+    [document, 'freeze', leave],
+    [document, 'resume', resume],
+    [globalThis, 'pageshow', resume],
+  ])
+  return () => {
+    stopFirst()
+    stopOthers()
+  }
 }
 
 /** What shows that somebody uses the page. */

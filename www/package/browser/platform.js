@@ -1,11 +1,13 @@
 // The platform `browser`, for `createConflux`: what nodes need of a browser.
-import { introduce, onReturn, watchPage } from './page.js'
+import { introduce, onAway, onReturn, watchPage } from './page.js'
 import { RoomCopy } from '../storage/copy.js'
 import { Database } from '../storage/database.js'
 import { Journals } from '../storage/journals/journals.js'
 import { leaveRoom } from '../storage/journals/leave.js'
 import { Tabs } from './tabs.js'
 
+/** @import { JournalHost } from '../api/host.js' */
+/** @import { Medium } from '../storage/journals/journal-set.js' */
 /** @import { Core, Report } from '../types/asks.js' */
 
 /**
@@ -71,6 +73,7 @@ export const browser = {
   isServer: () => typeof document === 'undefined' && typeof indexedDB === 'undefined',
   introduce,
   watchPage,
+  onAway,
   onReturn,
   hidden: () => typeof document !== 'undefined' && document.hidden,
   /**
@@ -80,11 +83,23 @@ export const browser = {
    */
   tabs: (options, core, report) => new Tabs(options, core, report),
   /**
-   * Returns `undefined` in workers and insecure pages, and where cookies are blocked.
-   * @param {ConstructorParameters<typeof Journals>[0]} host
-   * @param {Promise<unknown> | undefined} predecessors
+   * Where a node's pending performs are stored. Workers, insecure pages and those with blocked
+   * cookies have only their memory.
+   * @type {(host: JournalHost) => Medium}
    */
-  journals: (host, predecessors) => (hasJournals() ? new Journals(host, predecessors) : undefined),
+  mediumOf({ isRoom, options: { storage, offline } }) {
+    if ((storage === 'memory' && !offline) || !hasJournals()) return 'memory'
+    return isRoom && !missing() ? 'log' : 'tail'
+  },
+  /**
+   * A room's page has journals even if it stores nothing, because they follow its user.
+   * @type {(host: JournalHost, predecessors?: Promise<unknown>) => Journals | undefined}
+   */
+  journals(host, predecessors) {
+    const medium = browser.mediumOf(host)
+    const isNeeded = medium !== 'memory' || (host.isRoom && typeof document !== 'undefined')
+    return isNeeded ? new Journals(host, medium, predecessors) : undefined
+  },
   /** @param {ConstructorParameters<typeof RoomCopy>} how */
   copy: (...how) => new RoomCopy(...how),
   /**

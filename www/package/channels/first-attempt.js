@@ -1,6 +1,6 @@
 // Hands the token and the socket of a head start to a channel, each once, unless it is out of date.
 // A later `createShared`, or the app's own `conflux` function, may have changed the channel since.
-import { OUTAGES, keyOfHeaders } from '../common/address.js'
+import { isOutage, keyOfHeaders } from '../common/address.js'
 import { loginStamp } from '../common/login.js'
 
 /** @import { HeadStart } from '../common/channel.js' */
@@ -9,12 +9,12 @@ import { loginStamp } from '../common/login.js'
 const LONGEST_SILENCE = 8_000
 
 /**
- * Returns `'refused'` if the server has refused the token already. That was earlier than the app
+ * Returns the token, and whether the server has refused it already. That was earlier than the app
  * expects, for example before its login, so it is not reported.
  * @param {HeadStart | undefined} head
  * @param {string} address
  * @param {{ token?: any, headers?: unknown }} channel
- * @returns {Promise<string> | 'refused' | undefined}
+ * @returns {[Promise<string>, boolean] | undefined}
  */
 export const takeToken = (head, address, { token, headers }) => {
   if (!head?.token) return undefined
@@ -24,8 +24,8 @@ export const takeToken = (head, address, { token, headers }) => {
     return undefined
   // An app may name its user in a cookie only after `createShared`.
   if (login !== loginStamp() || cookie !== globalThis.document?.cookie) return undefined
-  if (!response || (response.ok && !response.redirected)) return token.from(request)
-  return OUTAGES.includes(response.status) ? undefined : 'refused'
+  if (response && isOutage(response.status)) return undefined
+  return [token.from(request), Boolean(response && (!response.ok || response.redirected))]
 }
 
 /**

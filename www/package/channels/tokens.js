@@ -1,7 +1,7 @@
 // The tokens with which a guest enters its room. The user gives one, or a function that asks a
 // server for it. Such a function is never given up: a login server that is down for a while must
 // not cost anybody their work.
-import { OUTAGES } from '../common/address.js'
+import { isOutage } from '../common/address.js'
 import { describe } from '../common/options.js'
 
 /** After so long without an answer the function is asked again, in ms. */
@@ -15,7 +15,13 @@ const LONGEST_ANSWER = 60_000
 export const isNetworkFailure = (error) =>
   error instanceof TypeError ||
   ['TimeoutError', 'AbortError'].includes(error.name) ||
-  OUTAGES.includes(error.status)
+  (error.isOutage ?? isOutage(error.status))
+
+/**
+ * Whether a token function has failed because the server does not let this visitor in.
+ * @param {any} error
+ */
+export const isRefusal = (error) => error?.status === 401 || error?.status === 403
 
 export class Tokens {
   #own
@@ -41,9 +47,12 @@ export class Tokens {
    * @returns {Promise<string | undefined>}
    */
   async next(requested) {
+    this.end()
+    /** @type {ReturnType<typeof setTimeout> | undefined} */
+    let timer
     const late = new Promise((_, reject) => {
       const error = new Error('the request for a token timed out after a minute')
-      this.#late = setTimeout(
+      this.#late = timer = setTimeout(
         () => reject(Object.assign(error, { isOutage: true })),
         LONGEST_ANSWER,
       )
@@ -60,7 +69,7 @@ export class Tokens {
         throw new Error(`it returned ${describe(token)}`)
       return token
     } finally {
-      this.end()
+      clearTimeout(timer)
     }
   }
 

@@ -15,12 +15,13 @@ import { withQuery } from '../common/address.js'
 import { CONNECTING } from '../common/connecting.js'
 import { fail } from '../common/errors.js'
 import { loginStamp, subjectOf } from '../common/login.js'
-import { httpUrl, parseJson } from '../common/relay-http.js'
+import { parseJson } from '../common/relay-http.js'
+import { askWhy } from './ask-why.js'
 import { RelayClock } from './clock.js'
 import { takeSocket, takeToken } from './first-attempt.js'
 import { Framing } from './framing.js'
 import { PageSocket } from './page-socket.js'
-import { Tokens, isNetworkFailure } from './tokens.js'
+import { Tokens, isNetworkFailure, isRefusal } from './tokens.js'
 
 /** @import { Status } from '../types/index.js' */
 /**
@@ -58,8 +59,6 @@ const SILENT = [1000, 1001, 1005, 1006, REOPENED]
  * queued.
  */
 const MAX_BUFFERED = 8 << 20
-/** How long a server has to say why it lets nobody in, in ms. */
-const LONGEST_ANSWER = 5_000
 /**
  * A new token may still count as revoked for this long after a revocation, in ms, because many JWT
  * libraries round `iat` down to seconds.
@@ -80,42 +79,6 @@ const DENIALS = { 401: 'login', 403: 'forbidden', 4401: 'login', 4403: 'forbidde
 const seal = (to, frame) => {
   const id = new TextEncoder().encode(to)
   return joined([Uint8Array.of(id.length), id, frame])
-}
-
-/**
- * Asks a server why it opens no WebSocket, which pages cannot see. A relay answers a plain request
- * with the reason.
- * @param {string} address
- */
-const askWhy = async (address) => {
-  const url = httpUrl(address)
-  /** @param {RequestMode} mode */
-  const ask = (mode) =>
-    fetch(url, {
-      mode,
-      credentials: 'omit',
-      cache: 'no-store',
-      signal: AbortSignal.timeout(LONGEST_ANSWER),
-    })
-  try {
-    const answer = await ask('cors')
-    const text = await answer.text()
-    const [, why] = /^conflux-relay: (.*)/.exec(text) ?? []
-    if (why)
-      return answer.ok
-        ? `the relay responds, but WebSocket connections fail: does its proxy forward WebSocket upgrades?`
-        : why
-    return `the server responds with status ${answer.status}: is it the relay, or a proxy or a login page in front of it?`
-  } catch {
-    // Other servers do not let a page read their answer.
-    const isThere = await ask('no-cors').then(
-      () => true,
-      () => false,
-    )
-    return isThere
-      ? 'a server responds, but this page cannot read the response: check that the URL and its path point to the relay'
-      : 'no server responds at that URL, or the Content-Security-Policy blocks the request'
-  }
 }
 
 /**
@@ -157,6 +120,10 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   let login = loginStamp()
   /** When that token was requested, and when the relay last revoked the token of a connection. */
   let [requestedAt, revokedAt] = [0, -Infinity]
+  /** Counts the requests for a token. Only the latest one's answer counts. */
+  let requests = 0
+  /** The relay has revoked the last token that it had accepted. */
+  let isRevoked = false
   /** The relay has greeted the current socket. It repeats that in answer to each heartbeat. */
   let isAdmitted = false
   /**
@@ -173,6 +140,11 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   /** @type {Framing} */
   let framing
   let isClosed = false
+  /** The page is frozen or cached. A browser would keep its socket open, and answer the pings. */
+  let isAway = false
+  /** The user has logged out, and no other token can come. */
+  let hasLeft = false
+  const mayConnect = () => gate?.isOpen !== false && !isAway && !hasLeft
   /**
    * Why there is no connection.
    * @type {string | undefined}
@@ -195,7 +167,8 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     Infinity,
     0,
   ]
-  let stopWatching = () => {}
+  /** @type {((() => void) | false | undefined)[]} */
+  let stops = []
 
   const isOpen = () => socket?.readyState === 1
 
@@ -206,7 +179,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
    * @param {boolean | string} [detail]
    */
   const tell = (event, detail) => {
-    if (isClosed || (gate?.isOpen === false && event !== 'ended')) return
+    if (isClosed || (!mayConnect() && event !== 'ended')) return
     // The app asks for this connection, perhaps after a login.
     if (event === 'reconnect' || event === 'start') keepsToken = false
     for (const action of line.handle(event, performance.now(), detail) ?? []) act[action](event)
@@ -244,39 +217,23 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     getToken() {
       const kept = keepsToken && pass && login === loginStamp() ? Promise.resolve(pass) : undefined
       keepsToken = false
-      const early = kept ?? takeToken(head, address, options)
+      const [early, isRefused] = kept ? [kept] : (takeToken(head, address, options) ?? [])
       isEarlyToken = Boolean(early)
-      if (early === 'refused') return tell('got_token', false)
-      const requestedIn = loginStamp()
+      const [requestedIn, mine] = [loginStamp(), ++requests]
+      const isCurrent = () => !isClosed && mine === requests
       requestedAt = performance.now()
-      tokens
-        .next(early)
-        .then((next) => {
-          if (!isClosed) relation.token(next)
-          return next
-        })
-        .then(
-          (next) => {
-            pass = next
-            login = requestedIn
-            tell('got_token', true)
-          },
-          (error) => {
-            if (isClosed) return
-            relation.token(undefined)
-            // The app's server also has the socket, so this is like a relay that is down.
-            if (error?.isOutage) {
-              lose(error.message)
-              relation.lost()
-              return tell('ended', 'lost')
-            }
-            const cause = error ?? new Error('it was rejected without a reason')
-            const message = `\`channel.token\` did not provide a token: ${error?.message ?? error}`
-            if (!isNetworkFailure(cause)) deny(cause.status)
-            withoutToken('UNAUTHORIZED', message, cause)
-            tell('got_token', false)
-          },
-        )
+      tokens.next(early).then(
+        (next) => {
+          if (!isCurrent()) return
+          const mayUse = relation.token(next)
+          // That call may have noticed a logout.
+          if (!isCurrent()) return
+          pass = mayUse ? next : undefined
+          login = requestedIn
+          tell('got_token', mayUse)
+        },
+        (error) => isCurrent() && handleTokenFailure(error, isRefused),
+      )
     },
     connect() {
       try {
@@ -308,6 +265,31 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     },
   }
 
+  /**
+   * @param {any} error
+   * @param {boolean} [isQuiet] The app does not expect a token yet.
+   */
+  const handleTokenFailure = (error, isQuiet) => {
+    const cause = error ?? new Error('it was rejected without a reason')
+    if (isRefusal(cause)) {
+      pass = undefined
+      // After a revocation, it is the same user who has lost access.
+      if (cause.sub !== undefined || cause.status === 401 || !isRevoked)
+        relation.turnedAway(cause.sub === undefined ? undefined : `${cause.sub}`)
+    }
+    relation.token(undefined)
+    // The app's server also has the socket, so this is like a relay that is down.
+    if (cause.isOutage) {
+      lose(cause.message)
+      relation.lost()
+      return tell('ended', 'lost')
+    }
+    const message = `\`channel.token\` did not provide a token: ${error?.message ?? error}`
+    if (!isQuiet && !isNetworkFailure(cause)) deny(cause.status)
+    if (!isQuiet) withoutToken('UNAUTHORIZED', message, cause)
+    tell('got_token', false)
+  }
+
   /** @param {number} status The status of the token request, or the relay's close code. */
   const deny = (status) => {
     relation.admitted(null, DENIALS[status])
@@ -323,6 +305,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     const mayBeRevoked = code === INVALID && tokens.canChange
     if (mayBeRevoked && isAdmitted) {
       revokedAt = performance.now()
+      isRevoked = true
       relation.admitted({ token: pass, login, isRevoked: true })
     } else if (!mayBeRevoked || requestedAt >= revokedAt + IAT_PRECISION) deny(code)
   }
@@ -356,15 +339,25 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     changed()
   }
 
-  const followGate = () => {
-    if (gate?.isOpen) return tell('start')
+  /** @param {string} why Ends the connection or the attempt, and begins another if that is allowed. */
+  const restart = (why) => {
     if (isClosed) return
+    requests++
     tell('ended', 'final')
-    if (!(socket?.readyState <= 1)) return
-    forget()
-    socket.close()
-    lose('`disconnect()` was called')
-    relation.lost()
+    if (socket?.readyState <= 1) {
+      forget()
+      socket.close()
+      lose(why)
+      relation.lost()
+    }
+    tell('start')
+  }
+
+  /** @param {boolean} away */
+  const handleAway = (away) => {
+    if (away === isAway) return
+    isAway = away
+    restart('the page was suspended')
   }
 
   const open = () => {
@@ -470,6 +463,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     if (!access) return
     if (!isAdmitted) relation.admitted({ token: pass, login })
     isAdmitted = true
+    isRevoked = false
     relation.access(access)
     relation.greeted(notice)
   }
@@ -508,8 +502,9 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       const isRoutine = code === EXPIRED && tokens.canChange && !wasRefused
       wasRefused = true
       if (!isRoutine) handleRefusal(code)
-      // A token function that returns nothing may only be waiting for its server.
+      // A token function that returns nothing may only be waiting for its server, so the copy stays.
       if (code !== EXPIRED && (pass || !tokens.canChange)) relation.refused()
+      else if (code !== EXPIRED) relation.turnedAway()
       if (!tokens.canChange) {
         tell('ended', 'final')
         return report(refusal, message, true)
@@ -576,14 +571,30 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       const who = isRoom ? '' : `&id=${encodeURIComponent(id)}&client=${client}&notices=1`
       address = withQuery(url, `room=${encodeURIComponent(room)}${who}`)
       line = relation.connection(isRoom && tokens.canChange)
-      if (gate) gate.onChange = followGate
+      if (gate) gate.onChange = () => restart('`disconnect()` was called')
       tell('start')
-      stopWatching = platform.onReturn?.(() => tell('woke')) ?? stopWatching
+      stops = [platform.onReturn?.(() => tell('woke')), isRoom && platform.onAway?.(handleAway)]
     },
     performed() {
       if (reason !== undefined) tell('performed')
     },
     reconnect: () => tell('reconnect'),
+    logOut() {
+      if (!isRoom) return
+      hasLeft = !tokens.canChange
+      pass = undefined
+      deny(401)
+      if (line) restart('the user has logged out')
+    },
+    async checkUser() {
+      if (!isRoom || !tokens.canChange || !mayConnect()) return
+      const known = pass && subjectOf(pass)
+      const subject = await new Tokens(token).next().then(
+        (next) => next && subjectOf(next),
+        (error) => (isRefusal(error) ? undefined : known),
+      )
+      if (subject !== known) restart('the user has changed')
+    },
     askForCopy() {
       if (isOpen()) socket.send('{"copy":true}')
     },
@@ -597,7 +608,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     disconnect() {
       isClosed = true
       clearTimeout(timer)
-      stopWatching()
+      for (const stop of stops) if (stop) stop()
       tokens.end()
       socket?.close()
       takeSocket(head)

@@ -14,8 +14,8 @@ import { TOKEN_HEADER } from './relay-http.js'
 
 /** The query parameter that names a made-up user in development. */
 const DEV_USER = 'conflux-user'
-/** What a proxy answers while the server behind it restarts. */
-export const OUTAGES = [502, 503, 504]
+/** The gateway's answer to an early request whose cookie it has withheld (server/early-request.js). */
+export const WITHOUT_COOKIE = 203
 /**
  * For responses of the app's own code.
  * @type {Record<number, string>}
@@ -25,6 +25,14 @@ const HINTS = {
   403: 'access was denied',
   404: 'is `createServer` attached there?',
 }
+
+/**
+ * Whether a response says nothing about the user, as when a proxy cannot reach the server. The
+ * gateway's own 500 means that `authorize` has failed.
+ * @type {(status: number, text?: string) => boolean}
+ */
+export const isOutage = (status, text = '') =>
+  status === 500 ? !text.startsWith('conflux: ') : status > 500 || [408, 429].includes(status)
 
 /** @param {unknown} url */
 const isRelative = (url) => typeof url === 'string' && /^\.{0,2}\//.test(url)
@@ -92,7 +100,9 @@ const readToken = (route, { response: { ok, status, headers }, text }) => {
   if (ok) return { text, hasOwnHeader: headers.has(TOKEN_HEADER) }
   const why = /^conflux: (.*)/.exec(text)?.[1] ?? HINTS[status] ?? "see the server's log"
   const error = new Error(`${route} responded with ${status}: ${why}`)
-  throw Object.assign(error, { status, isOutage: OUTAGES.includes(status) })
+  const [, sub] = /^conflux: .*\nsub: (.*)/.exec(text) ?? []
+  const refused = sub && { sub: decodeURIComponent(sub) }
+  throw Object.assign(error, { status, isOutage: isOutage(status, text), ...refused })
 }
 
 /**
@@ -101,13 +111,16 @@ const readToken = (route, { response: { ok, status, headers }, text }) => {
  * @type {(route: string, channel: ServerChannel) => () => Promise<string>}
  */
 const tokenFrom = (route, channel) => {
-  /** @param {Promise<TokenResponse>} request */
-  const from = async (request) => {
-    const { text, hasOwnHeader } = readToken(route, await request)
+  /** @type {(request: Promise<TokenResponse>, isEarly?: boolean) => Promise<string>} */
+  const from = async (request, isEarly = true) => {
+    const answer = await request
+    // That token may be for a guest whom the withheld cookie would have named.
+    if (answer.response.status === WITHOUT_COOKIE && isEarly) return token()
+    const { text, hasOwnHeader } = readToken(route, answer)
     Object.assign(token, { hasOwnHeader })
     return text
   }
-  const token = () => from(requestToken(route, channel))
+  const token = () => from(requestToken(route, channel), false)
   const forRoom = (/** @type {string} */ room) => tokenFrom(route, { ...channel, room })
   return Object.assign(token, { forRoom, from })
 }

@@ -31,6 +31,8 @@ import { fail } from './errors.js'
  * @property {string} [reason] Why they cannot.
  * @property {() => void} [askForCopy] Has the relay copy the room. A greeting brings the answer.
  * @property {() => void} [changeSecret] Replaces the connection at once, for another secret.
+ * @property {() => void} [logOut] Ends the connection of a user who has logged out.
+ * @property {() => void} [checkUser] Reconnects if a new token would be another user's.
  * @property {() => void} [reconnect] See `node.reconnect()`.
  * @property {() => void} [performed] The user has performed something, which ends a backoff.
  * @property {(id: string) => void} [listen] Also receive frames for another node: a tab may run
@@ -111,8 +113,10 @@ export const MAX_HANDSHAKES = 4
  * @property {() => void} outdated The relay does not speak this node's version of Conflux.
  * @property {() => string | undefined} secret The secret for the next connection, if the node has
  *   journals.
- * @property {(token: string | undefined) => void} token The next connection will use this token, or
- *   none. Throws if it must not.
+ * @property {(token: string | undefined) => boolean} token The next connection is to use this token,
+ *   or none. Returns whether it may.
+ * @property {(subject?: string) => void} turnedAway The server gives no token to this user, or to a
+ *   visitor whom it does not know.
  * @property {() => void} lost A connection has broken, or an attempt has failed.
  * @property {() => void} refused The relay has refused this user.
  * @property {() => number} epoch An epoch of the room that the next connection's pending work was
@@ -133,6 +137,7 @@ export const MAX_HANDSHAKES = 4
  *   page.js.
  * @property {(callback: () => void) => () => void} [onReturn] Calls back when somebody returns to
  *   the page, or the network does.
+ * @property {(callback: (isAway: boolean) => void) => () => void} [onAway] See page.js.
  * @property {(channel: BroadcastChannel) => void} [opened] Called with each new BroadcastChannel.
  */
 
@@ -190,6 +195,8 @@ export const deferred = (channel) => {
     },
     askForCopy: channel.askForCopy,
     changeSecret: () => isOpen && channel.changeSecret?.(),
+    logOut: channel.logOut,
+    checkUser: () => isOpen && channel.checkUser?.(),
     performed: () => isOpen && channel.performed?.(),
     reconnect: () => isOpen && channel.reconnect?.(),
     disconnect: () => isOpen && channel.disconnect(),

@@ -34,6 +34,17 @@ export const withApplied = (error, hasStopped = false) => {
 }
 
 /**
+ * The error for a perform that nobody has sent. It is a copy, because others may get the same one.
+ * @param {Error & { code?: string }} error
+ */
+export const asUnsent = (error) =>
+  Object.defineProperty(Object.assign(new Error(error.message), error), 'applied', {
+    value: 'no',
+    writable: true,
+    configurable: true,
+  })
+
+/**
  * An Error with a stable code.
  * @param {string} code
  * @param {string} message
@@ -47,6 +58,17 @@ export const fail = (code, message) => Object.assign(new Error(message), { code 
 export const report = (error) => {
   if (typeof reportError === 'function') reportError(error)
   else console.error(error)
+}
+
+/**
+ * Reports a rejection that no handler gets. Error trackers see only uncaught errors.
+ * @type {(cause: Error & { code?: string }, what: string, advice: string) => void}
+ */
+export const reportUnhandled = (cause, what, advice) => {
+  const message = `conflux: ${what}: ${cause.message}. ${advice}`
+  if (globalThis.document)
+    report(Object.assign(new Error(message, { cause }), { code: cause.code }))
+  else console.warn(message)
 }
 
 /**

@@ -1,8 +1,10 @@
 // Nodes that the app has left and that finish their pending performs in the background.
+import { CONNECTING } from './connecting.js'
 import { contextOf, hostOf } from './host-of.js'
 
 /** @import { PlainOptions } from './options.js' */
 /** @import { AnyNode, Context } from '../api/context.js' */
+/** @import { Journals } from '../storage/journals/journals.js' */
 /** @import { Uploads } from '../files/uploads.js' */
 
 /**
@@ -25,7 +27,7 @@ import { contextOf, hostOf } from './host-of.js'
  *   logouts?: number,
  *   newestLogin?: string,
  *   onLogout?: Set<(login: string) => void>,
- *   journals?: Set<{ database?: string }>,
+ *   journals?: Set<Journals>,
  *   uploading?: Set<Uploads>,
  *   onRead?: () => void,
  * }}
@@ -36,7 +38,8 @@ export const jobs = () => {
 }
 
 /**
- * How long a connected background node may keep a journal that a new node is waiting for, in ms.
+ * How long a background node may keep a journal that a new node is waiting for, unless it is
+ * offline, in ms.
  */
 const HANDOVER = 1000
 
@@ -51,10 +54,13 @@ const address = (options) =>
   JSON.stringify([options.cluster, options.channel, options.clusterSize && options.id])
 
 /**
- * Whether a new node belongs to another user than a node with `offline`.
+ * Whether a new node names another user than an earlier one.
  * @type {(options: PlainOptions, next: PlainOptions) => boolean}
  */
-const isOtherUser = (options, next) => Boolean(next.offline) && next.offline !== options.offline
+const isOtherUser = (options, next) =>
+  typeof next.offline === 'string' &&
+  typeof options.offline === 'string' &&
+  next.offline !== options.offline
 
 /** @type {(options: PlainOptions, next: PlainOptions) => boolean} */
 const isSameRoom = ({ channel }, next) =>
@@ -72,7 +78,6 @@ const isSameRoom = ({ channel }, next) =>
 export const finish = (node, done, timeout, onLoss) => {
   const context = /** @type {Context} */ (contextOf(node))
   const { options, journals, storage, page, tickets } = context
-  journals?.user.pin()
   /** A logout or a new node has made this one's stored performs somebody else's concern. */
   let isRelieved = false
   /**
@@ -109,16 +114,16 @@ export const finish = (node, done, timeout, onLoss) => {
       if (phase !== 'finishing' || context.closing) return false
       phase = 'cancelled'
       clearTimeout(timer)
-      journals?.user.unpin()
       return jobs().delete(job)
     },
     blocks(next) {
       if (journals?.database && isOtherUser(options, next)) job.end()
       else if (journals?.database && isSameRoom(options, next)) {
         phase = 'due'
-        isRelieved ||= Boolean(next.offline)
+        isRelieved ||= next.storage !== 'memory'
         const handOver = async () => (await journals.stored()) && close()
-        setTimeout(handOver, node.status().connected ? HANDOVER : 0)
+        const { connected, reason } = node.status()
+        setTimeout(handOver, connected || reason === CONNECTING ? HANDOVER : 0)
       }
       if (address(next) !== address(options)) return false
       phase = 'due'
@@ -153,7 +158,8 @@ const resend = ({ node, options, journals, listeners, onStoredRejection, reopen 
     end()
     if (!journals?.user.isLoggedIn) return
     const next = reopen()
-    contextOf(next)?.journals?.user.pin(journals.user.subject)
+    const { subject } = journals.user
+    if (subject) contextOf(next)?.journals?.user.handle({ type: 'presume', subject })
     // The outage is nothing new to the app.
     next.on('error', () => {})
     for (const { callback } of listeners.rejected) next.on('rejected', callback)
@@ -170,7 +176,8 @@ const resend = ({ node, options, journals, listeners, onStoredRejection, reopen 
     end,
     closed: Promise.resolve(),
     blocks(next) {
-      if (isOtherUser(options, next) || (next.offline && isSameRoom(options, next))) end()
+      if (isOtherUser(options, next) || (next.storage !== 'memory' && isSameRoom(options, next)))
+        end()
       return false
     },
   }

@@ -5,7 +5,8 @@ import { local } from './local.js'
 
 /** Only `logout()` writes this key, so a page with a stale view of localStorage cannot undo it. */
 export const LOGIN_KEY = 'conflux:login'
-const USERS_KEY = 'conflux:users'
+export const USERS_KEY = 'conflux:users'
+const NAMES_KEY = 'conflux:names'
 /**
  * So many earlier logins are remembered: what a page has stored before a login's first token is
  * that token's.
@@ -18,6 +19,8 @@ export const ENDED = 'ended'
  * @typedef {object} Login
  * @property {string} id Empty until the first logout.
  * @property {Record<string, string>} users The last token's `sub`, by the relay's URL.
+ * @property {Record<string, string[]>} [firsts] Each `sub` that came while that relay had no user.
+ *   Work that was stored meanwhile is theirs.
  */
 
 /** @param {string} key */
@@ -35,27 +38,41 @@ const read = (key) => {
  */
 export const readLogin = () => {
   const [{ id = '', earlier = [] }, seen] = [read(LOGIN_KEY), read(USERS_KEY)]
-  return { id, users: (seen.id === id && seen.users) || {}, earlier }
+  const { users = {}, firsts } = seen.id === id ? seen : {}
+  return { id, users, firsts, earlier }
 }
 
 /**
- * Throws if localStorage is full. The earlier users are forgotten even then.
- * @param {Login} login
+ * Sets whom pages without a token for this relay presume: a subject, or nobody. Throws if
+ * localStorage is full. The earlier users are forgotten even then.
+ * @type {(url: string, subject?: string) => void}
  */
-export const writeUsers = (login) => {
-  local().removeItem(USERS_KEY)
-  local().setItem(USERS_KEY, JSON.stringify(login))
+export const presumeUser = (url, subject) => {
+  const { id, users, firsts = {} } = readLogin()
+  if (users[url] === subject) return
+  if (subject !== undefined && users[url] === undefined)
+    firsts[url] = [...(firsts[url] ?? []), subject]
+  try {
+    local().setItem(USERS_KEY, JSON.stringify({ id, users: { ...users, [url]: subject }, firsts }))
+  } catch (error) {
+    local().removeItem(USERS_KEY)
+    throw error
+  }
 }
 
 /**
- * Pages without a token for this relay no longer presume its last user. Throws if localStorage is
- * full.
- * @param {string} url
+ * The `sub` that each `offline` name of a relay is bound to. It outlasts logouts.
+ * @type {(url: string) => Map<string, string>}
  */
-export const forgetUser = (url) => {
-  const { id, users } = readLogin()
-  if (!(url in users)) return
-  writeUsers({ id, users: Object.fromEntries(Object.entries(users).filter(([of]) => of !== url)) })
+export const readNames = (url) => new Map(read(NAMES_KEY)[url])
+
+/**
+ * Throws if localStorage is full.
+ * @type {(url: string, name: string, subject: string) => void}
+ */
+export const bindName = (url, name, subject) => {
+  const names = [...readNames(url).set(name, subject)]
+  local().setItem(NAMES_KEY, JSON.stringify({ ...read(NAMES_KEY), [url]: names }))
 }
 
 /**

@@ -1,6 +1,6 @@
 // Moves a node to the background when its component or document is gone, and reports what it cannot
 // finish there.
-import { fail, withApplied } from './errors.js'
+import { fail, reportUnhandled, withApplied } from './errors.js'
 import { finish, jobs } from './finishing.js'
 import { contextOf } from './host-of.js'
 
@@ -18,14 +18,17 @@ export const MAX_TIMEOUT = 2 ** 31 - 1
 const reportPending = (context) => {
   const { options, tickets, listeners, host } = context
   context.hasHandedBack = true
-  for (const { name, args } of [...tickets.performs.values()].filter(({ isStored }) => !isStored)) {
+  const sentBefore = context.core.sentBefore()
+  for (const [ticket, { name, args, isStored }] of [...tickets.performs]) {
+    if (isStored) continue
+    const why = `\`${name}\` was still pending when its background node closed`
     const error = withApplied(
-      fail(
-        'OUTCOME_UNKNOWN',
-        `\`${name}\` was still pending when its background node closed, and may be lost`,
-      ),
+      ticket < sentBefore
+        ? fail('OUTCOME_UNKNOWN', `${why}, and may be lost`)
+        : fail('NOT_SENT', `${why}, and was never sent`),
     )
-    if (listeners.rejected.size === 0) console.warn(`conflux: ${error.message}`, args)
+    if (listeners.rejected.size === 0)
+      reportUnhandled(error, 'a perform was given up', 'Listen for `rejected`')
     host.emitRejected({ name, args, version: options.version ?? 1, error })
   }
 }

@@ -4,13 +4,17 @@ import { drawSecret } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
 import { contextOf, hostOf } from '../common/host-of.js'
-import { beginLogin, readLogin } from '../common/login.js'
+import { beginLogin, readLogin, readNames } from '../common/login.js'
 import { describe } from '../common/options.js'
 import { MAX_TIMEOUT, acquire } from '../common/release.js'
-import { queueName } from '../storage/journals/tails.js'
-import { clearCopies, countUnsent, endJournals, endUploads } from '../storage/journals/unsent.js'
+import { isShared } from '../common/source.js'
+import { clearCopies } from '../storage/copy.js'
+import { restampEntries } from '../storage/journals/rejections.js'
+import { endLogin, listWork, restampWork, storedRelays } from '../storage/journals/unsent.js'
+import { User } from '../storage/journals/user.js'
 
 /** @import { Context } from '../api/context.js' */
+/** @import { Stamp } from '../storage/journals/ownership.js' */
 /** @import * as api from '../types/background.js' */
 
 /** The socket of `channel: { room }`. */
@@ -28,7 +32,7 @@ const stopAll = async (login = '') => {
  * Begins a new login, and hides what is stored from its user. Returns its id, and when the hiding
  * is done.
  */
-const endLogin = () => {
+const beginNextLogin = () => {
   const ended = readLogin()
   // Ids grow even if the clock is set back.
   const id = `${Math.max(Date.now(), parseInt(ended.id) + 1 || 0)}-${drawSecret()}`
@@ -39,21 +43,24 @@ const endLogin = () => {
       `conflux: localStorage cannot store the logout (${error}): only tabs that have loaded \`conflux-wasm/background\` learn of it`,
     )
   }
-  const hidden = Promise.all([endJournals(ended), endUploads(ended), clearCopies()]).catch(
-    (error) => {
-      throw fail(
-        'STORAGE_FAILED',
-        `the user's data in IndexedDB cannot be hidden from the next user (${error}): call logout() again`,
-      )
-    },
-  )
+  const endWork = async () => {
+    for (const url of new Set([...Object.keys(ended.users), ...(await storedRelays())]))
+      await endLogin(url, { ...ended, names: readNames(url) })
+  }
+  if (typeof indexedDB === 'undefined') return { id }
+  const hidden = Promise.all([endWork(), clearCopies()]).catch((error) => {
+    throw fail(
+      'STORAGE_FAILED',
+      `the user's data in IndexedDB cannot be hidden from the next user (${error}): call logout() again`,
+    )
+  })
   return { id, hidden }
 }
 
 /** With cookies blocked, and outside of pages, nothing is stored. */
 const hasStorage = () => {
   try {
-    return Boolean(globalThis.localStorage) && typeof indexedDB !== 'undefined'
+    return Boolean(globalThis.localStorage)
   } catch {
     return false
   }
@@ -77,7 +84,9 @@ try {
 
 /** @type {typeof api.logout} */
 export const logout = async () => {
-  const { id, hidden } = hasStorage() ? endLogin() : { id: '', hidden: undefined }
+  const { id, hidden } = hasStorage()
+    ? beginNextLogin()
+    : { id: globalThis.document ? `${Date.now()}` : '' }
   tabs?.postMessage(id)
   await Promise.all([stopAll(id), hidden])
 }
@@ -104,19 +113,18 @@ const badArgument = (name, expected, value) =>
   fail('INVALID_ARGUMENT', `\`${name}\` must be ${expected}, and is ${describe(value)}`)
 
 /**
- * Returns the `offline` value of the nodes that have stored this owner's performs.
- * @param {Partial<api.Owner>} owner
+ * Counts a user's stored performs and unsent files in each room of a relay.
+ * @type {(core: Context['core'], url: string, name?: string) => Promise<api.Unsent[]>}
  */
-const offlineOf = ({ user, offline }) => {
-  if (offline !== undefined && typeof offline !== 'boolean')
-    throw badArgument('offline', 'true or false', offline)
-  if (offline && user !== undefined && typeof user !== 'string')
-    throw badArgument('user', "the token's `sub`", user)
-  if (offline) return offline
-  // `offline: true` stores its queues under the name "true".
-  if (typeof user !== 'string' || ['', 'true'].includes(user))
-    throw badArgument('user', 'the user name passed as `offline`', user)
-  return user
+const countUnsent = async (core, url, name) => {
+  // An app without tokens has never named a user.
+  const hasTokens = name !== undefined || url in readLogin().users
+  const user = new User({ offline: name, channel: { url, token: hasTokens } })
+  /** @type {Map<string, number>} */
+  const counts = new Map()
+  for (const { room, count } of await listWork(core, url, ({ stamp }) => user.owns(stamp)))
+    counts.set(room, (counts.get(room) ?? 0) + count)
+  return [...counts.keys()].sort().map((room) => ({ room, pending: counts.get(room) ?? 0 }))
 }
 
 /** @type {typeof api.listUnsent} */
@@ -125,7 +133,7 @@ export const listUnsent = async (conflux, owner) => {
   if (typeof conflux !== 'function')
     throw badArgument('conflux', 'the default export of conflux-wasm', conflux)
   if (typeof url !== 'string') throw badArgument('url', "the relay's URL", url)
-  const offline = offlineOf(owner)
+  if (user !== undefined && typeof user !== 'string') throw badArgument('user', "a user's id", user)
   if (!globalThis.indexedDB?.databases)
     throw fail('UNSUPPORTED', 'listing unsent work needs a browser with indexedDB.databases()')
   // Only the core can decode a queue.
@@ -138,9 +146,9 @@ export const listUnsent = async (conflux, owner) => {
   })
   try {
     const { core } = /** @type {Context} */ (contextOf(decoder))
-    return await countUnsent(core, { url: socketUrl(url), user, offline })
+    return await countUnsent(core, socketUrl(url), user)
   } catch (error) {
-    throw fail('STORAGE_FAILED', `the offline queues cannot be read (${error})`)
+    throw fail('STORAGE_FAILED', `the unsent work cannot be read (${error})`)
   } finally {
     await decoder.close()
   }
@@ -163,27 +171,61 @@ export const sendUnsent = async (conflux, settings) => {
   const { logouts } = jobs()
   if (typeof settings?.open !== 'function')
     throw badArgument('open', "a function that creates a room's node", settings?.open)
-  const [unsent, offline] = [await listUnsent(conflux, settings), offlineOf(settings)]
+  const unsent = await listUnsent(conflux, settings)
   const relay = socketUrl(settings.url ?? SERVER_SOCKET)
   for (const { room } of unsent) {
     const resends = [...jobs()].filter(({ isResend, node }) => isResend && node.room === room)
     await Promise.all(resends.map((job) => (job.end(), job.closed)))
     if (logouts !== jobs().logouts) break
     // An open node sends its room's other journals too.
-    const database = queueName(relay, room, offline)
-    if ([...(jobs().journals ?? [])].some((journals) => journals.database === database)) continue
+    const open = [...(jobs().journals ?? [])]
+    if (open.some(({ set }) => set.database && set.url === relay && set.room === room)) continue
     const [node, release] = acquire(() => settings.open(room), settings)
-    const { options, journals } = contextOf(node) ?? {}
-    const { url, room: opened } = options?.channel ?? {}
-    if (options?.offline !== offline || url !== relay || opened !== room) {
+    const { journals } = contextOf(node) ?? {}
+    if (!journals?.database || journals.set.url !== relay || journals.set.room !== room) {
       await node?.close?.()
       throw fail(
         'INVALID_ARGUMENT',
-        `\`open\` must return a node of the room ${describe(room)} at \`url\`, with \`offline: ${describe(offline)}\``,
+        `\`open\` must return a node of the room ${describe(room)} at \`url\`, with the default \`storage\``,
       )
     }
-    if (offline === true) journals?.user.pin(settings.user)
+    const { user: name } = settings
+    if (name) journals.user.handle({ type: 'presume', subject: readNames(relay).get(name) ?? name })
     await Promise.all([release(), uploaded(node, settings)])
   }
   return listUnsent(conflux, settings)
+}
+
+/** @type {typeof api.adoptUnsent} */
+export const adoptUnsent = async (source, from) => {
+  if (typeof from !== 'string' && typeof from !== 'function')
+    throw badArgument('from', "a guest's id, or a function that tests an id", from)
+  const context = contextOf(isShared(source) ? await source.loaded() : source)
+  if (context?.options.kind !== 'room')
+    throw badArgument('source', 'a document or a node in a room', source)
+  // Only the server can say who has logged in, and the connection may still be the guest's.
+  context.node.reconnect()
+  await undefined
+  await context.catchUp()
+  if (!context.journals?.database) return
+  const { user, set } = context.journals
+  const { stamp: mine } = user
+  /** @param {Partial<Stamp>} stamp */
+  const change = (stamp) => {
+    const author = user.authorOf(stamp) ?? ''
+    const isChosen = typeof from === 'string' ? author === from : from(author)
+    return Boolean(isChosen) && !user.owns(stamp) && mine
+  }
+  try {
+    await restampWork(set.url, change)
+    restampEntries(set.url, change)
+  } catch (cause) {
+    const message = `the unsent work cannot be adopted (${cause}): call adoptUnsent() again`
+    throw Object.assign(fail('STORAGE_FAILED', message), { cause })
+  }
+  for (const journals of jobs().journals ?? []) {
+    journals.reopen()
+    journals.refreshStatus()
+  }
+  await context.journals.opened
 }

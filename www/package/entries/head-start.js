@@ -36,7 +36,7 @@ export const startEarly = (document, engine) => {
 
   /** @param {unknown} wantsView */
   const request = (wantsView) =>
-    requestToken(wantsView ? withQuery(route, `firstView=${version}`) : route, channel)
+    requestToken(withQuery(route, wantsView ? `early=1&firstView=${version}` : 'early=1'), channel)
   // After any failure, the node shows the state or reports what is wrong.
   const no = () => false
   const script = firstView && import('./sharedfirstview.js')

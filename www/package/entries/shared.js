@@ -13,7 +13,9 @@ export { saveChanges } from '../sync/document/save-changes.js'
 /** @type {typeof api.createShared} */
 export const createShared = (options) =>
   createHandle(options, (document) =>
-    loadEngine(document, document.options.conflux, () =>
-      requestCore(new URL('conflux_bg.wasm', import.meta.url)),
-    ),
+    loadEngine(document, document.options.conflux, () => {
+      requestCore(new URL('conflux_bg.wasm', import.meta.url))
+      // A room's node waits for this, and reports a failure.
+      if (document.options.room) import('./offline.js').catch(() => {})
+    }),
   )

@@ -50,7 +50,10 @@ export class FileCache {
     try {
       const [found] = await this.#store.list(this.#keyOf(id))
       const [user, stamp] = [this.#user, found?.about.stamp]
-      if (!found || (user && !(stamp?.login === user.stamp.login && user.owns(stamp, true))))
+      if (
+        !found ||
+        (user && (stamp?.login !== user.stamp.login || user.isAway || !user.owns(stamp)))
+      )
         return undefined
       const bytes = await this.#store.read(found.key)
       this.#write({ key: found.key, about: { ...found.about, used: Date.now() } })

@@ -187,7 +187,8 @@ export class RelayFiles {
     if (typeof token !== 'function') return token
     try {
       const next = await (this.#token ??= new Tokens(token).next())
-      if (next && (this.#host.journals?.user.compare(next) ?? 'same') !== 'same')
+      const user = this.#host.journals?.user
+      if (next && user && user.compare(user.subjectOf(next)) !== 'same')
         throw new Error('it is for another user')
       return next
     } catch (/** @type {any} */ error) {

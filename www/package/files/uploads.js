@@ -71,6 +71,11 @@ export class Uploads {
     return this.#running.size
   }
 
+  /** Whether a file is only in this page's memory. */
+  get hasUnstored() {
+    return [...this.#running.values()].some(({ isStored }) => !isStored)
+  }
+
   list() {
     return [...this.#running.values()].map(({ file, sent }) => ({ ...file, sent }))
   }

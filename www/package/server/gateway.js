@@ -4,6 +4,7 @@
 import { fail } from '../common/errors.js'
 import { TOKEN_HEADER } from '../common/relay-http.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
+import { withholdCookies } from './early-request.js'
 import { firstViewBody } from './first-view-body.js'
 import {
   TEXT,
@@ -116,6 +117,7 @@ export class Gateway {
    */
   handleRequest(request, response) {
     const found = this.#find(request)
+    if (found?.route === '/token' && found.query.has('early')) withholdCookies(request, response)
     // With the CORS headers set here, a page on another origin can also read a middleware's 401.
     if (this.isMounted && found && USER_ROUTES.includes(found.route))
       return !this.#admit(request, response, found)

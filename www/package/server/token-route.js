@@ -33,7 +33,9 @@ const decide = async (settings, { forApp, room, devUser, revocations }) => {
   const [askedAt, revokedBefore] = [Date.now(), revocations()]
   const user = await authorize(forApp, room, allowsDevUsers ? devUser || 'guest' : undefined)
   if (!user || (!user.sub && user.sub !== 0)) return [401, 'log in first']
-  if (!user.role) return [403, 'this user has no access to this room']
+  // The page must not go on showing another user's copy of the room.
+  if (!user.role)
+    return [403, `this user has no access to this room\nsub: ${encodeURIComponent(user.sub)}`]
   // The app may have decided before a revocation, which covers only tokens with an earlier date.
   return [200, await sign(room, user, () => (revocations() > revokedBefore ? askedAt : Date.now()))]
 }

@@ -3,6 +3,7 @@
 import { ENDED, readLogin } from '../common/login.js'
 import { listen } from '../common/listen.js'
 import { requestLock } from '../common/web-lock.js'
+import { databaseNames } from './database.js'
 import { clearCached, clearFiles } from './file-database.js'
 import { IndexedDbRecords } from './indexeddb.js'
 
@@ -25,6 +26,12 @@ const LONGEST_READ = 1_000
 export const clearCopy = (name) => {
   const records = new IndexedDbRecords(name, 'strict')
   return Promise.all([records.clear().finally(() => records.close()), clearCached(name)])
+}
+
+/** Empties the copies of all rooms, and deletes all downloads. */
+export const clearCopies = async () => {
+  await Promise.all((await databaseNames(COPY_PREFIX)).map((rest) => clearCopy(COPY_PREFIX + rest)))
+  await clearCached()
 }
 
 /**
@@ -158,7 +165,7 @@ export class RoomCopy {
     // An earlier release's copy has no label.
     if (!label || !user) return readLogin().id === ''
     const stamp = JSON.parse(label)
-    return stamp.login === user.stamp.login && user.owns(stamp, true)
+    return stamp.login === user.stamp.login && !user.isAway && user.owns(stamp)
   }
 
   /**

@@ -99,17 +99,3 @@ export const clearFiles = async (group, accepts = () => true) => {
  */
 export const clearCached = (...room) =>
   Promise.all(['cached', 'kept'].map((kind) => clearFiles([kind, ...room])))
-
-/**
- * Marks unsent files as belonging to a login that is over, like `Queues.endLogin`.
- * @param {string[]} group
- * @param {import('../common/login.js').Login} login
- * @param {string} ended
- */
-export const endFilesLogin = async (group, { id, users }, ended) => {
-  for (const { key, about } of await findFiles(group)) {
-    if (about.stamp?.login !== id) continue
-    const user = about.stamp.user ?? users[about.url ?? ''] ?? null
-    await writeFiles({ key, about: { ...about, stamp: { user, login: ended } } })
-  }
-}

@@ -1,7 +1,7 @@
 // Looks for anything that this browser has stored of a room, without reading it.
 import { COPY_PREFIX } from './copy.js'
 import { databaseNames } from './database.js'
-import { keysWith, queueName, tailPrefix } from './journals/tails.js'
+import { keysWith, tailPrefix } from './journals/tails.js'
 
 /**
  * Whether the browser has neither a cached copy of a room, nor pending work for it. Never rejects.
@@ -11,8 +11,8 @@ export const isFirstVisit = async (url, room) => {
   try {
     if (typeof indexedDB.databases !== 'function') return false
     if (keysWith(tailPrefix({ channel: { url, room } })).length > 0) return false
-    const [copy, queues] = [`${COPY_PREFIX}${url}:${room}`, queueName(url, room, '')]
-    return !(await databaseNames('')).some((name) => name === copy || name.startsWith(queues))
+    // A page that stores a log also creates the copy's database, and a logout only empties that.
+    return !(await databaseNames(`${COPY_PREFIX}${url}:${room}`)).includes('')
   } catch {
     return false
   }

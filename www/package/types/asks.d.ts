@@ -91,6 +91,8 @@ export interface Core {
   left(log: Uint8Array, tail: Uint8Array): any[]
   predictions(): any[]
   storedBefore(): number
+  sentBefore(): number
+  hide(isHidden: boolean): void
   recover(
     journal: number,
     log: Uint8Array,

@@ -1,5 +1,6 @@
 import type * as api from './background.js' with { 'resolution-mode': 'import' }
 
+export declare const adoptUnsent: typeof api.adoptUnsent
 export declare const closeInBackground: typeof api.closeInBackground
 export declare const listUnsent: typeof api.listUnsent
 export declare const logout: typeof api.logout

@@ -71,6 +71,26 @@ export interface ConfluxError extends Error {
   cause?: unknown
 }
 
+/**
+ * Work that was rejected. The browser keeps it for its author, also through a reload, until the app
+ * dismisses it. It keeps the newest 200 entries of all rooms, up to a million characters of JSON.
+ */
+export interface HandedBack extends Pick<ConfluxError, 'code' | 'message' | 'applied'> {
+  /** Unique, and the same in every tab. */
+  id: string
+  /** When it was handed back, in ms since 1970. */
+  time: number
+  /** The edits that are certainly not saved, as `onRejected` gets them, but as JSON. */
+  dropped?: { path: string[]; value?: unknown }[]
+  /** The edits whose outcome is unknown. */
+  unconfirmed?: { path: string[]; value?: unknown }[]
+  /** The name of a rejected method. It is `dispatch` for a store's action. */
+  method?: string
+  args?: unknown
+  /** Deletes the entry, in all tabs. */
+  dismiss(): void
+}
+
 /** Connects nodes in one JavaScript process. */
 export interface MemoryChannel {
   name: 'memory'
@@ -414,10 +434,10 @@ export interface Options<State, M extends Methods> {
    */
   productionGuards?: boolean
   /**
-   * Rooms in browsers: stores pending performs and sends them, in order and once, when the user
-   * next opens the room. In an app with logins, pass the current user's id, so that only that user
-   * sends them. Otherwise pass `true`. The `rejected` event reports those that are then rejected.
-   * Default `false`.
+   * The id of the user who is logged in, for a page of a room that may open without a connection.
+   * Until the page has a token, this says whose cached room and unsent work it shows, and whose its
+   * edits are. The id is bound to the `sub` of the first token that comes with it. Without tokens,
+   * it alone names the owner. `true` and `false` mean the default: the last user of this browser.
    */
   offline?: boolean | string
   /**
@@ -508,6 +528,12 @@ export interface Status {
   present: number
   /** The number of this node's pending performs, reads and uploads, excluding `ready`. */
   pending: number
+  /** The number of changes and files that this browser has stored for the user's other rooms. */
+  unsentElsewhere: number
+  /** The number of changes and files that other users of this browser have stored for this room. */
+  unsentByOthers: number
+  /** The rejected performs that the app has not dismissed yet, oldest first. */
+  handedBack: readonly HandedBack[]
   /**
    * Use this for a loading screen. It is `false` until the shared state, or a room's cached copy, has
    * loaded. `getState()` returns the initial or an older state meanwhile. It stays `true` when the
@@ -937,7 +963,7 @@ export interface Node<State, M extends Methods = Methods> extends Sealer {
    */
   destroy(): Promise<void>
   /**
-   * Resolves when no perform is pending, including stored `offline` performs. Await it before
+   * Resolves when no perform is pending, including those of earlier pages. Await it before
    * `close()`. It never rejects and has no timeout; each perform reports its own outcome.
    */
   settled(): Promise<void>

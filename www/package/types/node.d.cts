@@ -10,6 +10,7 @@ declare namespace conflux {
   export type Methods = api.Methods
   export type MethodsFor<State> = api.MethodsFor<State>
   export type ConfluxError = api.ConfluxError
+  export type HandedBack = api.HandedBack
   export type MemoryChannel = api.MemoryChannel
   export type BroadcastChannelOptions = api.BroadcastChannelOptions
   export type WebsocketChannel = api.WebsocketChannel

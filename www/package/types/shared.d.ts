@@ -1,5 +1,6 @@
 import type {
   ConfluxError,
+  HandedBack,
   Judging,
   Methods,
   Node,
@@ -149,7 +150,7 @@ export interface RejectedChange {
   args?: unknown
 }
 
-/** The options of `createShared`. It passes the others, such as `offline`, to its node. */
+/** The options of `createShared`. It passes the others, such as `storage`, to its node. */
 export interface SharedOptions<State, M extends Methods = Methods>
   extends
     DocumentRules<State, M, any>,
@@ -205,6 +206,12 @@ export interface SharedStatus {
   readonly connected: boolean
   /** The number of unsaved changes, including those from before the engine has loaded. */
   readonly pending: number
+  /** The number of changes and files that this browser has stored for the user's other rooms. */
+  readonly unsentElsewhere: number
+  /** The number of changes and files that other users of this browser have stored for this room. */
+  readonly unsentByOthers: number
+  /** What `onRejected` has handed back, until the app dismisses it. Oldest first. */
+  readonly handedBack: readonly HandedBack[]
   readonly canUndo: boolean
   readonly canRedo: boolean
   /** What methods read as `this.performer.user`. `null` while it is unknown, or access is denied. */

@@ -1,6 +1,7 @@
 // Undo and redo of the local user's performs, while others keep editing. To undo a perform is to
 // perform its inverse.
 import { TYPING } from '../../common/builtin.js'
+import { hostOf } from '../../common/host-of.js'
 import { checkFunction, describe, invalid } from '../../common/options.js'
 import { Recorder } from './undo-recorder.js'
 import { Reverser } from './undo-reverser.js'
@@ -52,6 +53,13 @@ export const createUndo = (node, { invert, onFailure, limit = 100, pause = 0 }) 
   const steps = new Steps(limit)
   const recorder = new Recorder(node, { invert, onFailure }, steps, notify)
   const reverser = new Reverser(recorder)
+  // The next user of this page must not bring back what the last one has deleted.
+  const stopWatching = hostOf(node)?.onEmpty((keepsWork) => {
+    if (keepsWork) return
+    steps.interrupt()
+    steps.done.length = steps.undone.length = 0
+    notify()
+  })
 
   /**
    * Undoes the last step of one stack, which adds a step to the other.
@@ -97,6 +105,7 @@ export const createUndo = (node, { invert, onFailure, limit = 100, pause = 0 }) 
       }
     },
     close() {
+      stopWatching?.()
       recorder.close()
       subscribers.clear()
     },

@@ -2,7 +2,7 @@
 //
 // A subscriber sees every write, and `cause` tells it where the write comes from.
 import { isDevelopment } from '../../common/development.js'
-import { fail } from '../../common/errors.js'
+import { fail, reportUnhandled } from '../../common/errors.js'
 import { invalid } from '../../common/options.js'
 import { withDerived } from '../../sync/connection/derive.js'
 import { bindStore } from '../../sync/connection/store-binding.js'
@@ -299,7 +299,9 @@ export const shared =
         changed: (commits) => update({ type: '@@conflux/changed', payload: { commits } }),
         rejected(action, error) {
           update({ type: '@@conflux/rejected', payload: { action } })
-          onRejected?.(error, action)
+          if (onRejected) onRejected(error, action)
+          else if (globalThis.document && error.code !== 'TEXT_CONFLICT')
+            reportUnhandled(error, 'a change was rolled back', 'Handle `onRejected`')
         },
       },
     )

@@ -49,6 +49,7 @@ export class Deletion {
     const journals = this.#journals
     const { set } = journals
     const { guest } = set
+    this.#host.tickets.sentBefore = this.#host.core().sentBefore()
     // The relay also refuses a connection for the state that it starts from.
     const mayBeCopy = !this.#hasEntered && set.own.epoch > 0 && set.next.epoch > set.own.epoch
     if (isReplaced && guest !== set.own.id && !mayBeCopy) {
@@ -68,9 +69,7 @@ export class Deletion {
     dropCopy()
     if (journals.isClosed) return false
     journals.clearShown()
-    // Sealed performs do not move to the next session.
-    this.#host.core().seal()
-    set.rejectPending(error, false)
+    set.rejectPending(() => error)
     journals.reopen()
     return true
   }

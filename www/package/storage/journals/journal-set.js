@@ -14,13 +14,17 @@ import { User } from './user.js'
  * - `deleting`: the next page would conclude from a failed log that they never were sent.
  * @typedef {'opening' | 'deleting'} Hold
  */
+/**
+ * Where the own journal is stored: in IndexedDB, in localStorage for a minute, or nowhere.
+ * @typedef {'log' | 'tail' | 'memory'} Medium
+ */
 
 export class JournalSet {
   #host
   /** @type {Promise<Recovery> | undefined} */
   #loading
   /**
-   * Set once its code has been loaded, which most pages never need.
+   * Set once its code has been loaded, which tabs rarely need.
    * @type {Recovery | undefined}
    */
   recovery
@@ -33,21 +37,25 @@ export class JournalSet {
 
   /**
    * @param {JournalHost} host
+   * @param {Medium} medium
    * @param {() => void} onDatabaseClosed Called when the browser closes the database.
    */
-  constructor(host, onDatabaseClosed) {
+  constructor(host, medium, onDatabaseClosed) {
     const { offline, channel } = host.options
     this.#host = host
     this.onDatabaseClosed = onDatabaseClosed
-    this.user = new User({ offline, channel: host.channelOptions }, (code, message) =>
-      queueMicrotask(() => host.report(code, message)),
-    )
+    this.isStored = medium !== 'memory'
+    /** @type {import('../../common/channel.js').Report} */
+    const report = (code, message) => queueMicrotask(() => host.report(code, message))
+    this.user = new User({ offline, channel: host.channelOptions }, this.isStored && report)
     this.prefix = tailPrefix(host.options)
     /** The prefix of what release 65ffa68 has stored (legacy.js). */
     this.outbox = this.prefix.replace(':journal:', ':outbox:')
-    this.database =
-      offline || offline === '' ? queueName(channel.url, channel.room, offline) : undefined
-    this.own = new Journal(0, this.prefix, this.database, this.user)
+    this.url = /** @type {string} */ (channel.url)
+    this.room = channel.room
+    this.database = medium === 'log' ? queueName(channel.url) : undefined
+    /** @type {Journal} */
+    this.own = new Journal(0, this.database, this)
     host.core().useJournals(this.database !== undefined)
     this.hold('opening', true)
     if (host.isRoom) host.core().connectAs(0)
@@ -84,11 +92,8 @@ export class JournalSet {
   }
 
   hasLeftovers() {
-    return (
-      this.database !== undefined ||
-      keysWith(this.prefix).length > 0 ||
-      keysWith(this.outbox).length > 0
-    )
+    const hasKeys = () => keysWith(this.prefix).length + keysWith(this.outbox).length > 0
+    return this.database !== undefined || (this.isStored && hasKeys())
   }
 
   loadRecovery() {
@@ -115,7 +120,7 @@ export class JournalSet {
   replaceOwn() {
     const old = this.own
     const released = old.release()
-    this.own = new Journal(++this.lastId, this.prefix, old.database, this.user)
+    this.own = new Journal(++this.lastId, old.database, this)
     // It must follow the old one, also within one tick of the clock.
     this.own.created = Math.max(this.own.created, old.created + 1)
     this.#host.tickets.storedBefore = 0
@@ -130,23 +135,22 @@ export class JournalSet {
     const id = core().nextJournal() ?? this.guest
     if (!isRoom || id === this.guest) return
     this.guest = id
-    this.user.warnIfOther(this.recovery?.get(id)?.user)
     channel.changeSecret?.()
     core().connectAs(id)
   }
 
   /**
    * Takes all journals from the core, rejects the pending performs, and begins a new journal.
-   * @param {Error} error
-   * @param {boolean} isStored They will be sent all the same.
+   * @param {(ticket: number) => Error} errorOf
    */
-  rejectPending(error, isStored) {
+  rejectPending(errorOf) {
     const { core, tickets } = this.#host
     const pending = [...tickets.performs.keys()]
+    // Sealed performs do not move to the next session.
+    core().seal()
     this.replaceOwn()
     for (let id = 0; id < this.own.id; id++) core().discard(id)
-    if (isStored) tickets.stored.add(error)
-    for (const ticket of pending) tickets.settle(ticket, error)
+    for (const ticket of pending) tickets.settle(ticket, errorOf(ticket))
   }
 
   /** Leaves all that is stored to other pages. */

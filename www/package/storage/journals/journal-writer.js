@@ -9,8 +9,8 @@ export class JournalWriter {
   #host
   #journals
   #set
-  /** Cleared while storage lacks performs because it has failed. Only this page can send those. */
-  isSaved = true
+  /** Cleared while storage lacks performs, as after it has failed. Only this page can send those. */
+  isSaved
 
   /**
    * @param {JournalHost} host
@@ -20,11 +20,13 @@ export class JournalWriter {
     this.#host = host
     this.#journals = journals
     this.#set = journals.set
+    this.isSaved = journals.set.isStored
   }
 
   /** Stores what the own journal lacks in localStorage. */
   saveTail() {
     const [set, { core, tickets, report }] = [this.#set, this.#host]
+    if (!set.isStored) return
     // There is no time to find out whether its newest performs must follow another page's.
     if (set.own.isTaken || (set.own.mayBeBehind && this.isSaved)) set.replaceOwn()
     this.#journals.deletion.noteEpoch()
@@ -50,7 +52,7 @@ export class JournalWriter {
   /** Prepares the tail that is stored if the core is aborted while the page closes. */
   draftTail() {
     const { core, tickets } = this.#host
-    if (this.#journals.phase !== 'open') return
+    if (this.#journals.phase !== 'open' || !this.#set.isStored) return
     this.#set.own.keepDraft(tickets.performs.size > 0 ? core().seal() : undefined)
     // The user may stay.
     if (!this.#set.holds.has('opening')) core().reclaim()
@@ -88,7 +90,7 @@ export class JournalWriter {
   }
 
   /**
-   * IndexedDB has failed, so the node continues without `offline`.
+   * IndexedDB has failed, so the node continues without a log.
    * @param {Journal} own
    * @param {any} error
    */
@@ -102,7 +104,7 @@ export class JournalWriter {
     set.hold('deleting', true)
     this.#host.core().stopKeeping()
     // First, because the page may die once the log is deleted.
-    const message = `pending performs cannot be saved in IndexedDB (${error?.message ?? error}): this node continues without \`offline\``
+    const message = `pending performs cannot be saved in IndexedDB (${error?.message ?? error}): from now on they last only a minute after this page closes`
     this.#host.report(error?.code === 'CANNOT_LOAD' ? error.code : 'STORAGE_FAILED', message)
     await set.recovery?.queues?.remove(own.secret).catch(() => {})
     set.hold('deleting', false)

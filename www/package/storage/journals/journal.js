@@ -1,5 +1,5 @@
-// The journal of a node's own session. With `offline` it is written to IndexedDB before anything is
-// sent (queue.js). Whatever is pending and not stored when the page leaves goes to localStorage
+// The journal of a node's own session. In a room it is written to IndexedDB as it goes
+// (queue.js). Whatever is pending and not stored when the page leaves goes to localStorage
 // (tails.js).
 //
 // Once a journal is stored, its page needs its Web Lock to add to it. It gives the lock up before
@@ -20,7 +20,7 @@ import { TAIL_PREFIX, removeTail, writeTail } from './tails.js'
 const DRAFT_LIFE = 60_000
 
 /**
- * The name of a journal's lock. Earlier releases use the same for `offline`.
+ * The name of a journal's lock. Earlier releases use the same.
  * @param {string | undefined} database
  * @param {string} secret
  */
@@ -48,6 +48,7 @@ export class Journal {
   #state = 'suspended'
   #revision = 0
   #prefix
+  #room
   #user
   /** @type {Tail | undefined} */
   #tail
@@ -78,11 +79,11 @@ export class Journal {
 
   /**
    * @param {number} id The core's number for it.
-   * @param {string} prefix The prefix of its tail's key.
-   * @param {string | undefined} database The database for its log, with `offline`.
-   * @param {User} user
+   * @param {string | undefined} database The database for its log, if it has one.
+   * @param {{ prefix: string, room?: string, user: User }} place `prefix` begins its tail's key.
    */
-  constructor(id, prefix, database, user) {
+  constructor(id, database, { prefix, room, user }) {
+    this.#room = room
     this.id = id
     this.database = database
     this.#prefix = prefix
@@ -133,6 +134,7 @@ export class Journal {
     if (this.database)
       this.#log ??= queues?.open(this.secret, () => ({
         ...this.#user.stamp,
+        room: this.#room,
         created: this.created,
         epoch: this.epoch,
         isFenced: true,
@@ -235,7 +237,7 @@ export class Journal {
     }
   }
 
-  /** IndexedDB has failed. From now on the journal is like one without `offline`. */
+  /** IndexedDB has failed. From now on the journal has only a tail. */
   dropLog() {
     this.database = this.#log = undefined
   }

@@ -5,8 +5,11 @@
 // This file follows the page's life cycle: it opens the journals when the page starts or returns,
 // and saves them when it leaves. docs/internals/journals.md lists the other files.
 import { jobs } from '../../common/finishing.js'
+import { local } from '../../common/local.js'
+import { USERS_KEY } from '../../common/login.js'
 import { within } from '../database.js'
 import { Deletion } from './deletion.js'
+import { HANDED_BACK_PREFIX } from './rejections.js'
 import { JournalSet } from './journal-set.js'
 import { JournalWriter } from './journal-writer.js'
 import { watchLifeCycle } from './life-cycle.js'
@@ -47,15 +50,15 @@ export class Journals {
 
   /**
    * @param {JournalHost} host
+   * @param {import('./journal-set.js').Medium} medium
    * @param {Promise<unknown>} [predecessors] Resolves when this page's earlier nodes of the cluster
    *   have closed.
    */
-  constructor(host, predecessors) {
+  constructor(host, medium, predecessors) {
     this.#host = host
     /** @type {JournalSet} */
-    this.set = new JournalSet(host, () => this.writer.checkLog())
+    this.set = new JournalSet(host, medium, () => this.writer.checkLog())
     this.user = this.set.user
-    /** Set with `offline`. */
     this.database = this.set.database
     this.writer = new JournalWriter(host, this)
     this.logins = new Logins(host, this)
@@ -66,7 +69,6 @@ export class Journals {
   }
 
   #listen() {
-    const { prefix } = this.set
     const all = (jobs().journals ??= new Set()).add(this)
     const unwatch = watchLifeCycle({
       draft: () => this.writer.draftTail(),
@@ -74,12 +76,24 @@ export class Journals {
       resume: () => this.#return(),
       show: () => this.#handleShow(),
       login: (id) => this.logins.handleLogin(id),
-      stored: (key) => key.startsWith(prefix) && this.#look(),
+      stored: (key) => this.#handleStored(key),
     })
     return () => {
       all.delete(this)
       unwatch()
     }
+  }
+
+  /** @param {string} key Another page has changed this key of localStorage. */
+  #handleStored(key) {
+    if (key === USERS_KEY) this.#host.channel.checkUser?.()
+    else if (key.startsWith(HANDED_BACK_PREFIX)) this.refreshStatus()
+    else if (key.startsWith(this.set.prefix) && local().getItem(key)) this.#look()
+  }
+
+  /** Another node has changed what the browser has stored. */
+  refreshStatus() {
+    this.#host.refreshStatus()
   }
 
   get isClosed() {
@@ -100,7 +114,7 @@ export class Journals {
    * @param {import('./ownership.js').Stamp} [stamp]
    */
   owns(stamp) {
-    return stamp !== undefined && this.user.owns(stamp, this.database !== undefined)
+    return stamp !== undefined && this.user.owns(stamp)
   }
 
   /** Resolves when the node has the journals that it found when it started or came back. */
@@ -213,7 +227,7 @@ export class Journals {
     if (mayReturn) this.#releaseOlder()
     this.writer.saveTail()
     const { own } = this.set
-    // An idle page with `offline` stays the same guest.
+    // An idle page with a log stays the same guest.
     if (mayReturn && (this.#host.tickets.performs.size > 0 || !own.database)) own.suspend()
   }
 
@@ -229,12 +243,14 @@ export class Journals {
   }
 
   #return() {
+    this.logins.finishLogout()
     if (this.#isAway) this.#opening = this.#open()
   }
 
   /** A page that is shown again may have been suspended, so it resumes. */
   #handleShow() {
     const { set } = this
+    this.logins.finishLogout()
     if (!set.own.database || this.phase !== 'open') return
     // The journal may be replaced, and must then have its performs however that write ends.
     if (set.own.isWriting) this.writer.saveTail()
@@ -254,7 +270,6 @@ export class Journals {
     const isConnected = this.#host.channel.connected !== false
     if (isConnected && !this.#wasConnected) this.#look()
     this.#wasConnected = isConnected
-    this.logins.hasUser ||= isConnected
   }
 
   /** Looks for journals that other pages have left since this node has started. */
@@ -284,7 +299,7 @@ export class Journals {
   }
 
   /**
-   * The node begins to close. Without `offline` that rejects its performs, so they are not stored.
+   * The node begins to close. Without a log that rejects its performs, so they are not stored.
    */
   closing() {
     if (this.isClosed) return
@@ -307,11 +322,14 @@ export class Journals {
   close() {
     this.stop()
     this.set.close()
+    // What is left is now the work of a room that this page does not have open.
+    for (const { set } of jobs().journals ?? []) set.recovery?.tally.update()
   }
 
   /** Deletes this user's journals. The node stores nothing more. */
   async destroy() {
     this.#host.tickets.storedBefore = 0
+    this.#host.handedBack.clear()
     this.set.own.saveTail()
     this.close()
     await this.set.deleteStored()

@@ -2,7 +2,7 @@
 // convert them (migration.js). The room's cached copy is not enough: a newer page may replace it,
 // and it has neither a locally migrated state nor the predicted results of methods.
 //
-// A page with `offline` writes a record only while its work is waiting. Like the copy, the records
+// A page writes a record only while its work is waiting. Like the copy, the records
 // are deleted when the user logs out or loses access.
 import { drawSecret, joined } from '../../common/channel.js'
 import { afterOthers } from '../../common/schedule.js'
@@ -182,7 +182,8 @@ export class KeptStates {
 
   /** @returns {Promise<Listed[]>} The newest first. */
   async #list() {
-    return this.#group ? Object(await findFiles(this.#group)).sort(newestFirst) : []
+    // Earlier releases had several databases for a room, each with its own group.
+    return this.#group ? Object(await findFiles(this.#group.slice(0, 2))).sort(newestFirst) : []
   }
 
   /**

@@ -37,7 +37,7 @@ export const watchLifeCycle = ({ draft, leave, resume, show, login, stored }) =>
   const handleStorage = ({ key, newValue }) => {
     // The app may have cleared localStorage since.
     if (key === LOGIN_KEY) login(JSON.parse(newValue ?? '{}').id)
-    else if (key && newValue) stored(key)
+    else if (key) stored(key)
   }
   const isFirefox = /Firefox/.test(globalThis.navigator?.userAgent)
   const logouts = (jobs().onLogout ??= new Set()).add(login)

@@ -28,6 +28,20 @@ const withoutProof = (error) =>
  */
 const reported = ({ name, args, version }) => ({ name, args: withNulls(args), version })
 
+/**
+ * Whether a call is a change with a `set` that the judge must compare with today's value, and does
+ * not say so yet (sync/merge/late-edits.js).
+ * @type {(name: string, args: any[]) => boolean}
+ */
+const mayOverwrite = (name, [change]) =>
+  name === 'dispatch' &&
+  Array.isArray(change?.edits) &&
+  !change.isLate &&
+  change.edits.some((/** @type {any} */ edit) => edit?.was)
+
+/** @type {(a: any[], b: any[]) => boolean} */
+const isSameEdits = ([a], [b]) => JSON.stringify(a?.edits) === JSON.stringify(b?.edits)
+
 export class LoadedJournal {
   #host
   #journals
@@ -60,10 +74,11 @@ export class LoadedJournal {
     this.id = ++journals.lastId
     this.stored = stored
     const stamped = () => {
-      const { user, login } = journals.user.stamp
-      return { login, ...header, user: header.user ?? user, isFenced: true }
+      const { user, name, login } = journals.user.stamp
+      const owner = (header.user ?? null) === null && { user, name: header.name ?? name }
+      return { ...header, ...owner, login: header.login ?? login, isFenced: true }
     }
-    this.#log = database ? storage.queues?.open(secret, stamped, last) : undefined
+    this.#log = database ? storage.queuesOf(database).open(secret, stamped, last) : undefined
     this.tickets = calls.map((call) => this.#addTicket(reported(call), holder))
     const age = Math.abs(Date.now() - (tail?.time ?? 0))
     // Whoever has deleted the log may have sent more of it than the tail says.
@@ -91,14 +106,16 @@ export class LoadedJournal {
   }
 
   /**
-   * Must run before the core's next write, which stores every perform as one of this version.
+   * Converts the performs of older versions, and marks the changes as late. Must run before the
+   * core's next write, which stores every perform as one of this version.
    * @param {Call[]} calls
    * @param {Map<Call, Conversion>} [conversions]
    */
-  migrate(calls, conversions) {
+  amend(calls, conversions) {
     const { version = 1 } = this.#host.options
     for (const [i, call] of calls.entries())
-      if (call.version < version) this.#migrate(this.tickets[i], call, conversions?.get(call))
+      if (call.version < version || mayOverwrite(call.name, call.args))
+        this.#amend(this.tickets[i], call, conversions?.get(call))
   }
 
   /**
@@ -106,13 +123,20 @@ export class LoadedJournal {
    * @param {Call} call
    * @param {Conversion} [conversion]
    */
-  #migrate(ticket, call, conversion) {
+  #amend(ticket, call, conversion) {
     const { core, machine, tickets } = this.#host
     if (!tickets.waits(ticket)) return
     let error = null
     try {
       const migrated = migrateCall(this.#host, call, conversion)
-      if (migrated) return core().amend(ticket, migrated[0], machine.encodeCall(...migrated))
+      if (migrated) {
+        const [name, args] = migrated
+        // What `migratePerform` has rewritten no longer replaces the values that its page saw.
+        const isComparable = args[0] === conversion?.change || isSameEdits(args, call.args)
+        const isLate = isComparable && mayOverwrite(name, args)
+        const late = isLate ? [{ ...Object(args[0]), isLate }] : args
+        return core().amend(ticket, name, machine.encodeCall(name, late))
+      }
     } catch (/** @type {any} */ thrown) {
       error = thrown
     }

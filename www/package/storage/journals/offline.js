@@ -1,5 +1,4 @@
-// The part of the package that is loaded on demand: with `offline`, or when another page has left a
+// The part of the package that is loaded on demand: in a room, or when another tab has left a
 // journal. Its name stays, because servers may list the package's files.
 export { Recovery } from './recovery.js'
-export { Queues } from './queue.js'
-export { endFilesLogin } from '../file-database.js'
+export { endLogin } from './unsent.js'

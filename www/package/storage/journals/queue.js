@@ -1,4 +1,4 @@
-// The part of a journal that is in IndexedDB, with `offline`: a log of the core's records, under
+// The part of a journal that is in IndexedDB: a log of the core's records, under
 // the keys `[secret, number]`.
 //
 // Its header is in the key `[secret, 0, json]`, with no bytes as the value. Listing the keys
@@ -12,6 +12,7 @@ import { Database, OVER } from '../database.js'
 
 /**
  * @typedef {Partial<import('./ownership.js').Stamp> & {
+ *   room?: string,
  *   created?: number,
  *   epoch?: number,
  *   holder?: string,
@@ -46,7 +47,7 @@ const headsOf = (keys) => {
   return heads
 }
 
-/** The logs of one room and `offline` value. */
+/** The logs in one database. */
 export class Queues {
   #database
 
@@ -78,17 +79,12 @@ export class Queues {
   }
 
   /**
-   * Gives the logs of a login that is over the login `ended`, and its user if they have none.
-   * @param {string} id
-   * @param {string | null} user
-   * @param {string} ended
+   * Replaces a log's header, without its lock. Its holder can go on writing.
+   * @param {string} secret
+   * @param {Header} header
    */
-  async endLogin(id, user, ended) {
-    for (const [secret, { header }] of await this.heads()) {
-      const stamped = { ...header, user: header.user ?? user, login: ended }
-      // Another tab may be in the next login already.
-      if ((header.login ?? id) === id) await this.#database.write(headerChange(secret, stamped))
-    }
+  restamp(secret, header) {
+    return this.#database.write(headerChange(secret, header))
   }
 
   /**
@@ -103,6 +99,16 @@ export class Queues {
   /** @param {string} secret */
   remove(secret) {
     return this.#database.write({ clear: secret })
+  }
+
+  /** Closes the connection until the next request. */
+  rest() {
+    this.#database.close()
+  }
+
+  /** Deletes the database. */
+  drop() {
+    this.#database.remove()
   }
 
   close() {

@@ -13,8 +13,9 @@ import { KeptStates } from './kept-states.js'
 import { recoverOutbox, removeOutbox } from './legacy.js'
 import { LoadedJournal } from './loaded.js'
 import { migrateChanges } from './migration.js'
-import { noteOwner, reportGuestWork, keepForOwner } from './others.js'
+import { keepForOwner } from './others.js'
 import { StoredJournals, byAge, callsOf } from './stored-journals.js'
+import { Tally } from './tally.js'
 import { keysWith, readAll, readTails, removeTail } from './tails.js'
 
 /** @import { JournalEvent, Observation, State } from './journal-state.js' */
@@ -102,15 +103,12 @@ export class Recovery {
    * @param {JournalSet} journals
    */
   constructor(host, journals) {
-    const { prefix, database } = journals
     this.#host = host
     this.#journals = journals
-    this.#storage = new StoredJournals(prefix, database, journals.onDatabaseClosed)
+    this.#storage = new StoredJournals(journals, host.options.offline, journals.onDatabaseClosed)
     this.queues = this.#storage.queues
     this.keptStates = new KeptStates(host, journals)
-    if (!database) return
-    noteOwner(database, host.options)
-    reportGuestWork(host, prefix).catch(() => {})
+    this.tally = new Tally(host, journals)
   }
 
   /** The journals that the core has, oldest first. */
@@ -128,20 +126,21 @@ export class Recovery {
   }
 
   /**
-   * The secret, the owner and the epoch of a journal that the core has.
+   * The secret and the epoch of a journal that the core has.
    * @param {number} id
    */
   get(id) {
     const stored = this.#loaded().find((loaded) => loaded.id === id)?.stored
-    const { user, epoch = 0 } = stored?.header ?? {}
-    return stored && { secret: stored.secret, user, epoch }
+    return stored && { secret: stored.secret, epoch: stored.header.epoch ?? 0 }
   }
 
   /** Whether other pages of this user have stored performs. */
   async hasWork() {
-    /** @param {Found} found */
-    const accepts = (found) => !this.#journals.isOwn(found.secret) && this.#isMine(found)
-    return (await this.#storage.count(this.#host.core(), accepts)) > 0
+    for (const found of await this.#storage.list()) {
+      const isOthers = !this.#journals.isOwn(found.secret) && this.#isMine(found)
+      if (isOthers && (await this.#storage.count(this.#host.core(), found)) > 0) return true
+    }
+    return false
   }
 
   /** Loads all stored work of this user, and goes on looking for more. */
@@ -201,8 +200,7 @@ export class Recovery {
    */
   #schedule(round, eager, isPending) {
     clearTimeout(this.#timer)
-    // No event tells of a page with `offline` that crashes, or that has stored everything when it
-    // closes.
+    // No event tells of a page with a log that crashes, or that has stored everything when it closes.
     if (!isPending && !this.queues) return
     const pause = backoff(PAUSES, round)
     this.#timer = setTimeout(
@@ -212,10 +210,8 @@ export class Recovery {
   }
 
   /** @param {Found} found */
-  #isMine({ header, database }) {
-    // A named database has only one user's journals.
-    const isNamed = database !== undefined && this.#host.options.offline !== true
-    return isNamed || this.#journals.user.owns(header, database !== undefined)
+  #isMine({ header }) {
+    return this.#journals.user.owns(header)
   }
 
   /**
@@ -226,6 +222,7 @@ export class Recovery {
   async #scan(isCurrent, isOpening) {
     const { user } = this.#journals
     const owner = user.stamp.user
+    this.tally.update()
     const listed = await this.#storage.list()
     const missing = this.#loaded()
       .map(({ stored }) => stored)
@@ -359,7 +356,7 @@ export class Recovery {
       if (effect !== 'watch' && effect !== 'delete') loaded?.unload()
       else if (loaded) core.watchJournal(loaded.id)
     }
-    if (stored && effect === 'load') this.#load(entry, stored, calls).migrate(calls, conversions)
+    if (stored && effect === 'load') this.#load(entry, stored, calls).amend(calls, conversions)
     if (stored && effect === 'keepForOwner')
       keepForOwner(this.#host, this.#journals.user, stored, calls)
     if (entry.loaded && effect && state === 'followed') core.follow(entry.loaded.id)
@@ -474,6 +471,7 @@ export class Recovery {
   close() {
     this.stop()
     this.keptStates.cancel()
+    this.tally.close()
     this.#storage.close()
   }
 

@@ -15,7 +15,7 @@ import { local } from '../../common/local.js'
  * @property {number} revision Counts its creator's versions. Another page's rewrite of a version
  *   keeps the number.
  * @property {number} [epoch] See `Journal`.
- * @property {string} [database] With `offline`: the database that has the rest of the journal.
+ * @property {string} [database] The database that has the rest of the journal, if any.
  * @property {boolean} [hasLog] The page had written a record to that database.
  * @property {boolean} [isFenced] See `Header` in queue.js.
  * @property {boolean} [mayReturn] The page was frozen or cached. If it comes back before it sees that
@@ -42,10 +42,19 @@ export const tailPrefix = ({ cluster, channel }) =>
 export const QUEUE_PREFIX = 'conflux:queue:'
 
 /**
- * The database with the logs of one room and `offline` value.
- * @type {(url: unknown, room: unknown, offline: unknown) => string}
+ * The database with the logs of all rooms of a relay.
+ * @param {unknown} url
  */
-export const queueName = (url, room, offline) => `${QUEUE_PREFIX}${url}:${room}:${offline}`
+export const queueName = (url) => QUEUE_PREFIX + JSON.stringify([url])
+
+/**
+ * The relay and the room of a tail.
+ * @type {(tail: Tail) => { url: string | null, room: string | null }}
+ */
+export const placeOf = ({ key }) => {
+  const [, , url, room] = JSON.parse(key.slice(TAIL_PREFIX.length, key.lastIndexOf(']') + 1))
+  return { url, room }
+}
 
 /** @param {string} prefix */
 export const keysWith = (prefix) => Object.keys(local()).filter((key) => key.startsWith(prefix))

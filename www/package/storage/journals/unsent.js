@@ -1,91 +1,98 @@
-// Looks at the stored journals, files and copies of all rooms, for `conflux-wasm/background`.
+// Looks at the stored work of all rooms of a relay: journals and unsent files.
 import { ENDED } from '../../common/login.js'
-import { COPY_PREFIX, clearCopy } from '../copy.js'
+import { tryLock } from '../../common/web-lock.js'
 import { databaseNames } from '../database.js'
-import { clearCached, endFilesLogin, findFiles } from '../file-database.js'
-import { Queues } from './queue.js'
+import { findFiles, writeFiles } from '../file-database.js'
+import { lockName } from './journal.js'
+import { authorOf } from './ownership.js'
 import { StoredJournals } from './stored-journals.js'
-import { QUEUE_PREFIX, TAIL_PREFIX, readTails } from './tails.js'
-import { User } from './user.js'
+import { QUEUE_PREFIX, queueName } from './tails.js'
+
+/** @import { Core } from '../../types/asks.js' */
+/** @import { Logins, Stamp } from './ownership.js' */
+/** @import { Found } from './stored-journals.js' */
+/** @typedef {{ room: string, stamp: Partial<Stamp> }} Owned */
+
+/** @type {<T>(url: string, use: (storage: StoredJournals) => Promise<T>) => Promise<T>} */
+const withJournals = (url, use) => {
+  const storage = new StoredJournals({ url, database: queueName(url) })
+  return use(storage).finally(() => storage.close())
+}
+
+/** @param {string} url */
+const unsentFiles = async (url) =>
+  (await findFiles(['unsent'])).filter(({ about }) => about.url === url)
 
 /**
- * The rooms of a relay that have journals with this `offline` value, and their databases.
+ * Deletes a journal that is finished, and that no page has. Nobody may open its room again.
+ * @type {(core: Pick<Core, 'left'>, storage: StoredJournals, found: Found) => Promise<void>}
+ */
+const removeIfEmpty = async (core, storage, found) => {
+  const unlock = await tryLock(lockName(found.database, found.secret))
+  try {
+    if (unlock && (await storage.count(core, found, true)) === 0) await storage.remove(found)
+  } finally {
+    await unlock?.()
+  }
+}
+
+/**
+ * Lists the stored performs and files that `accepts` selects, without their contents.
+ * @param {Pick<Core, 'left'>} core
  * @param {string} url
- * @param {string | true} offline
+ * @param {(work: Owned) => boolean} accepts
+ * @returns {Promise<(Owned & { count: number })[]>}
  */
-const queueDatabases = async (url, offline) => {
-  const [prefix, suffix] = [`${QUEUE_PREFIX}${url}:`, `:${offline}`]
-  const stored = (await databaseNames(prefix)).map((rest) => prefix + rest)
-  // A page may have closed before it had opened its database.
-  const tails = [...readTails(TAIL_PREFIX).values()].flatMap(({ database }) => database ?? [])
-  /** @param {{ name: string, room: string }} database */
-  const hasThisValue = ({ name, room }) => {
-    // With a colon in either part, the name could also be another user's (`noteOwner`).
-    const noted = localStorage.getItem(name)
-    if (noted) return noted === JSON.stringify([room, offline])
-    return offline === true || !`${room}${offline}`.includes(':')
-  }
-  return [...new Set([...stored, ...tails])]
-    .sort()
-    .filter((name) => name.startsWith(prefix) && name.endsWith(suffix))
-    .map((name) => ({ name, room: name.slice(prefix.length, -suffix.length) }))
-    .filter((database) => database.room && hasThisValue(database))
-}
+export const listWork = (core, url, accepts) =>
+  withJournals(url, async (storage) => {
+    const work = []
+    for (const found of await storage.list()) {
+      const owned = { room: found.header.room ?? '', stamp: found.header }
+      // One without a log has expired by the time anybody could act on it.
+      if (!found.database || !accepts(owned)) continue
+      const count = await storage.count(core, found)
+      if (count > 0) work.push({ ...owned, count })
+      else await removeIfEmpty(core, storage, found)
+    }
+    const files = (await unsentFiles(url)).map(({ about: { room = '', stamp = {} } }) => ({
+      room,
+      stamp,
+      count: 1,
+    }))
+    return [...work, ...files.filter(accepts)]
+  })
 
 /**
- * Counts a user's stored performs and unsent files in each room of a relay.
- * @param {Pick<import('../../types/asks.js').Core, 'left'>} core
- * @param {{ url: string, user?: string, offline: string | true }} owner
+ * Changes the owner of stored performs and files.
+ * @param {string} url
+ * @param {(stamp: Partial<Stamp>) => Partial<Stamp> | false} change Returns the fields that change.
  */
-export const countUnsent = async (core, { url, user, offline }) => {
-  // With `offline: true`, one database has the journals of all users.
-  const sender = new User({ channel: { url, token: () => {} } }, () => {})
-  sender.pin(user)
-  /** @param {Partial<import('./ownership.js').Stamp>} stamp */
-  const isSenders = (stamp) => (offline === true && stamp.user === '') || sender.owns(stamp)
-  /** @type {Map<string, number>} */
-  const counts = new Map()
-  for (const { name, room } of await queueDatabases(url, offline)) {
-    /** @param {import('./stored-journals.js').Found} found */
-    const accepts = ({ database, header }) =>
-      database === name && (offline !== true || isSenders(header))
-    const storage = new StoredJournals(TAIL_PREFIX, name)
-    const pending = await storage.count(core, accepts).finally(() => storage.close())
-    if (pending > 0) counts.set(room, pending)
-  }
-  for (const { about } of await findFiles(['unsent'])) {
-    const { room = '', stamp = {} } = about
-    if (about.url === url && isSenders(stamp)) counts.set(room, (counts.get(room) ?? 0) + 1)
-  }
-  return [...counts].map(([room, pending]) => ({ room, pending }))
-}
+export const restampWork = (url, change) =>
+  withJournals(url, async (storage) => {
+    for (const found of await storage.list()) {
+      const stamp = change(found.header)
+      if (stamp) await storage.restamp(found, stamp)
+    }
+    for (const { key, about } of await unsentFiles(url)) {
+      const stamp = about.stamp && change(about.stamp)
+      if (stamp)
+        await writeFiles({ key, about: { ...about, stamp: Object({ ...about.stamp, ...stamp }) } })
+    }
+  })
 
 /**
- * Marks the journals of `offline: true` as belonging to a login that is over, and gives those
- * without an owner to its user. That is stored with each journal, because apps often clear
- * localStorage at logout.
- * @param {import('../../common/login.js').Login} login
+ * Gives the work that has no owner yet to the user of a login that is over, or to nobody. That is
+ * stored with the work, because apps often clear localStorage at logout.
+ * @type {(url: string, logins: Logins) => Promise<void>}
  */
-export const endJournals = async ({ id, users }) => {
-  const names = (await databaseNames(QUEUE_PREFIX)).filter((rest) => rest.endsWith(':true'))
-  await Promise.all(
-    names.map((rest) => {
-      const queues = new Queues(QUEUE_PREFIX + rest)
-      const [, user = null] =
-        Object.entries(users).find(([url]) => rest.startsWith(`${url}:`)) ?? []
-      return queues.endLogin(id, user, ENDED).finally(() => queues.close())
-    }),
-  )
-}
+export const endLogin = (url, logins) =>
+  restampWork(url, (stamp) => {
+    // Another tab may be in the next login already.
+    const isOfLogin = (stamp.login ?? logins.id) === logins.id
+    if (!isOfLogin || (stamp.user ?? stamp.name ?? null) !== null) return false
+    return { user: authorOf(url, { ...stamp, login: logins.id }, logins), name: null, login: ENDED }
+  })
 
-/**
- * The same for unsent files.
- * @param {import('../../common/login.js').Login} login
- */
-export const endUploads = (login) => endFilesLogin(['unsent'], login, ENDED)
-
-/** Empties the copies of all rooms, and deletes all downloads. */
-export const clearCopies = async () => {
-  await Promise.all((await databaseNames(COPY_PREFIX)).map((rest) => clearCopy(COPY_PREFIX + rest)))
-  await clearCached()
-}
+/** The relays for which this browser may have logs. */
+export const storedRelays = async () =>
+  (await databaseNames(`${QUEUE_PREFIX}[`)).map((rest) => `${JSON.parse(`[${rest}`)[0]}`)

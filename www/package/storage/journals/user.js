@@ -1,35 +1,44 @@
 // A node's user. ownership.js makes the decisions. This file reads and writes the browser's login.
-import { ENDED, readLogin, subjectOf, writeUsers } from '../../common/login.js'
 import {
-  authorOf,
-  compareSubject,
-  firstOwner,
-  isLoggedIn,
-  nextOwner,
-  owns,
-  stampOf,
-} from './ownership.js'
+  ENDED,
+  bindName,
+  presumeUser,
+  readLogin,
+  readNames,
+  subjectOf,
+} from '../../common/login.js'
+import { authorOf, compareSubject, firstOwner, nextOwner, owns, stampOf } from './ownership.js'
 
 /** @import { OwnerEvent, Stamp } from './ownership.js' */
 
 export class User {
   #owner
+  #url
+  #name
   #report
-  #hasWarned = false
+  /** The node has tokens. Otherwise its subject is its name, which no server knows. */
+  hasTokens
 
   /**
    * @param {{ offline?: unknown, channel: { url?: unknown, token?: unknown } }} options
-   * @param {import('../../common/channel.js').Report} report
+   * @param {import('../../common/channel.js').Report | false} [report] Without it, the browser is not
+   *   told who the user is.
    */
   constructor({ offline, channel: { url, token } }, report) {
-    this.#owner = firstOwner(String(url), offline, token, readLogin().id)
+    this.#url = String(url)
+    this.#name = typeof offline === 'string' ? offline : undefined
+    this.hasTokens = Boolean(token)
+    this.#owner = firstOwner(this.#url, this.#name, this.hasTokens, this.#read())
     this.#report = report
-    if (typeof token === 'string') this.useToken(token)
-    this.refresh()
+    if (token && typeof token === 'string') this.use(this.subjectOf(token))
+  }
+
+  #read() {
+    return { ...readLogin(), names: readNames(this.#url) }
   }
 
   /** @param {OwnerEvent} event */
-  #handle(event) {
+  handle(event) {
     this.#owner = nextOwner(this.#owner, event)
   }
 
@@ -38,8 +47,8 @@ export class User {
    * may not show yet.
    */
   refresh(newId = '') {
-    const logins = readLogin()
-    this.#handle({ type: 'login', id: newId || logins.id, logins })
+    const logins = this.#read()
+    this.handle({ type: 'login', id: newId || logins.id, logins })
     return logins
   }
 
@@ -53,54 +62,37 @@ export class User {
     return this.#owner.subject
   }
 
-  /** Whether the user has logged out since this node has learned who it is. */
+  /** Whether the user has logged out, and the node has not put their work away yet. */
   get hasLoggedOut() {
     return this.stamp.login === ENDED
   }
 
-  /** See `isLoggedIn`. */
+  /** Whether the node's user is known not to be logged in, and no other has come. */
+  get isAway() {
+    return this.#owner.certainty === 'away'
+  }
+
   get isLoggedIn() {
-    this.refresh()
-    return isLoggedIn(this.#owner)
+    return !this.hasLoggedOut && !this.isAway
   }
 
-  /** The user has logged out of this node only. */
-  leave() {
-    this.refresh()
-    this.#handle({ type: 'leave' })
-  }
-
-  /** After a logout, later work belongs to whoever logs in next. */
-  forget() {
-    this.#handle({ type: 'forget' })
-  }
-
-  /**
-   * The node works in the background, where it sends only what belongs to its token's `sub`.
-   * @param {string | null} [subject] The one that it must have.
-   */
-  pin(subject) {
-    this.#handle({ type: 'pin', subject })
-  }
-
-  /** The app uses the node again. */
-  unpin() {
-    this.#handle({ type: 'unpin' })
+  /** Whether only the `offline` name says who the user is, because no token has come with it yet. */
+  get isUnbound() {
+    return this.#owner.subject === null && this.#owner.name !== undefined
   }
 
   /** @param {Partial<Stamp>} stamp */
   authorOf(stamp) {
-    return authorOf(this.#owner, stamp, readLogin())
+    return authorOf(this.#url, stamp, this.#read())
   }
 
   /**
-   * Whether this node may show and send something stored.
+   * Whether something stored is this node's user's.
    * @param {Partial<Stamp>} stamp
-   * @param {boolean} [isOffline] It is a journal with a log, or a room's copy.
    */
-  owns(stamp, isOffline = false) {
+  owns(stamp) {
     const logins = this.refresh()
-    return owns(this.#owner, stamp, logins, isOffline)
+    return owns(this.#owner, stamp, logins)
   }
 
   /**
@@ -113,47 +105,51 @@ export class User {
   }
 
   /**
-   * Warns once if this node is about to send what was stored under another `sub`.
-   * @param {string | null | undefined} user
+   * Tokens without a `sub` do not tell users apart, so the name does.
+   * @param {string} token
    */
-  warnIfOther(user) {
-    const isOther = user && user !== this.stamp.user && this.#owner.certainty === 'confirmed'
-    if (!isOther || this.#hasWarned) return
-    this.#hasWarned = true
-    console.warn(
-      "conflux: sending offline work that was saved under another token's `sub`. If that was another person, call logout() between users",
-    )
-  }
-
-  /** The token function has failed, so the work so far stays the presumed user's. */
-  missToken() {
-    this.#handle({ type: 'miss' })
+  subjectOf(token) {
+    return subjectOf(token) || (this.#name ?? '')
   }
 
   /**
-   * See `compareSubject`. Throws if the node is named after another user.
-   * @param {string} token
+   * See `compareSubject`.
+   * @param {string} subject
    */
-  compare(token) {
-    this.refresh()
-    const change = compareSubject(this.#owner, subjectOf(token))
-    if (change !== 'wrong') return change
-    throw new Error('its token is for a different user than the `offline` name, whose work is kept')
+  compare(subject) {
+    const logins = this.refresh()
+    return compareSubject(this.#owner, subject, logins)
   }
 
   /**
-   * From now on this node works for the token's subject.
-   * @param {string} token
+   * From now on this node works for this subject. The first one binds the `offline` name.
+   * @param {string} subject
    */
-  useToken(token) {
-    const [subject, logins] = [subjectOf(token), this.refresh()]
-    const before = this.#owner
-    this.#handle({ type: 'token', subject, logins })
-    if (before.adopts && before.login !== ENDED) this.warnIfOther(before.subject)
-    const { url, login } = this.#owner
-    if (login !== logins.id || logins.users[url] === subject) return
+  use(subject) {
+    const [{ id, names }, given] = [this.refresh(), this.#name]
+    const { subject: known, name: current } = this.#owner
+    const bound = given === undefined ? undefined : names.get(given)
+    const isNamed = [given, bound ?? (current === undefined ? null : (known ?? subject))]
+    const name = isNamed.includes(subject) ? given : undefined
+    this.handle({ type: 'token', subject, name })
+    this.#write(() => {
+      if (name !== undefined && bound !== subject) bindName(this.#url, name, subject)
+      if (this.#owner.login === id) presumeUser(this.#url, subject)
+    })
+  }
+
+  /** The server says that nobody is logged in, so new pages no longer presume this node's user. */
+  refuse() {
+    const [{ users }, wasAway] = [this.refresh(), this.isAway]
+    this.handle({ type: 'refusal' })
+    if (!wasAway && users[this.#url] === this.subject) this.#write(() => presumeUser(this.#url))
+  }
+
+  /** @param {() => void} write */
+  #write(write) {
+    if (!this.#report) return
     try {
-      writeUsers({ id: login, users: { ...logins.users, [url]: subject } })
+      write()
     } catch (error) {
       this.#report(
         'STORAGE_FAILED',

@@ -6,7 +6,7 @@
 //   what it has sent, or will send at the end of the running handler.
 // - Every edit that is rolled back in the store is reported, as a rejection or with a warning.
 import { currentInput } from '../../addons/text/field-input.js'
-import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
+import { INTERRUPTIONS, call, fail, withApplied } from '../../common/errors.js'
 import { finish, jobs, resume } from '../../common/finishing.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
 import { invalid } from '../../common/options.js'
@@ -133,9 +133,7 @@ export class Connection {
     this.#isPreloaded = isPreloaded
     this.#outbox = new Outbox(model, {
       start: (encoded, isShown, folding) => this.#start(encoded, isShown, folding),
-      isStoring: () =>
-        Boolean(this.#session?.options.offline) &&
-        /forming|member/.test(this.node?.status().phase ?? ''),
+      isStoring: () => this.#hasLog && /forming|member/.test(this.node?.status().phase ?? ''),
       failed: (action, error, isStored) => this.#handleFailure(action, error, isStored),
     })
     this.#slices = new SharedSlices(model, this.#outbox)
@@ -163,6 +161,11 @@ export class Connection {
   /** How current the data in the store is. */
   get freshness() {
     return this.#unshared.isHolding ? 'early' : (this.#held ?? this.#freshness)
+  }
+
+  /** Whether the node's pending performs outlive its page. */
+  get #hasLog() {
+    return hostOf(this.node)?.journals?.database !== undefined
   }
 
   get #hasState() {
@@ -219,6 +222,7 @@ export class Connection {
       if (action && !isOwn) this.#commits.push({ action: decodeAction(action), performer })
       else if (action?.type === CHANGE) this.#paths.committed(action, perform)
     })
+    nodeHost.onEmpty(flush)
     nodeHost.onStoredAction((action) => {
       if (action?.type === CHANGE) this.#paths.committedStored(action)
     })
@@ -562,6 +566,7 @@ export class Connection {
       freshness: this.freshness,
       committed: this.#committed,
       isConnected: this.#freshness === 'live' && Boolean(node && progressOf(node).connected),
+      mayBeLate: this.#hasLog,
       prediction: hasPendingMethod ? this.#provisional() : undefined,
       maxBytes: hostOf(node)?.maxBytes ?? Infinity,
     }
@@ -584,11 +589,9 @@ export class Connection {
 
   /** @type {(action: Action, error: any, isStored: boolean) => void} */
   #handleFailure(action, error, isStored) {
-    // After a logout, pending actions stay stored until the same user logs in again.
-    const isKeptForOwner =
-      error.code === 'OUTCOME_UNKNOWN' && this.closed && !this.node?.status().connected
-    if (isStored && (INTERRUPTIONS.includes(error.code) || isKeptForOwner))
-      this.#session?.scheduler.cancel()
+    // After a change of user, pending actions stay stored until their user logs in again.
+    if (error.code === 'OUTCOME_UNKNOWN' && hostOf(this.node)?.isStored(error)) this.resync()
+    else if (isStored && INTERRUPTIONS.includes(error.code)) this.#session?.scheduler.cancel()
     // A document sends such data again in parts, or reports the key: see document-load.js.
     else if (error.code === 'TOO_LARGE' && this.model.root && [ADD, LOAD].includes(action.label))
       this.resync()
@@ -605,6 +608,12 @@ export class Connection {
     this.#onlyOwn = null
     if (action.type === CHANGE && !action.estimated)
       this.#fields?.noteRollback(action.dropped ?? action.edits ?? [])
+    // A document hands its work back in its own terms.
+    if (!this.model.root && !action.estimated) {
+      const { dropped } = action
+      const work = dropped ? { dropped } : { method: 'dispatch', args: [action] }
+      hostOf(this.node)?.handedBack.add(withApplied(error), work)
+    }
     call(this.#host.rejected, action, error)
   }
 

@@ -265,7 +265,7 @@ class Conversion {
   #write(after, freshness, original) {
     const [parts, { merge = {} }] = [this.#parts, this.#model]
     const dispatch = { before: readParts(parts, this.#state), after, label: '' }
-    const context = { freshness, committed: this.#migrated, isConnected: false }
+    const context = { freshness, committed: this.#migrated, isConnected: false, mayBeLate: true }
     const options = { ...context, unwritten: [], isGesture: false }
     const writer = new MergeWriter({ parts, merge, defaults: [] }, () => {}, reuseKeys(original))
     writer.show(this.#state, dispatch.before)

@@ -1,7 +1,7 @@
 // What a browser remembers of a store in each room or cluster, in IndexedDB.
 import { jobs } from '../../common/finishing.js'
 import { hostOf } from '../../common/host-of.js'
-import { forgetUser, readLogin } from '../../common/login.js'
+import { presumeUser, readLogin } from '../../common/login.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { BrowserStorage, NodeHost } from '../../api/host.js' */
@@ -11,8 +11,8 @@ import { forgetUser, readLogin } from '../../common/login.js'
 /**
  * @typedef {object} Stored
  * @property {string[]} parts The names of the store's shared parts.
- * @property {{ url: string, room: string, offline?: unknown }} [room] Set if the browser keeps a
- *   cached copy of the room.
+ * @property {{ url: string, room: string }} [room] Set if the browser keeps a cached copy
+ *   of the room.
  * @property {{ owner: Partial<Stamp>, name: string, source: string }[]} loads The paths that a user
  *   has loaded on this device. Since that load, the app's own storage has only mirrored the shared
  *   data.
@@ -30,9 +30,9 @@ const DATABASE = 'conflux:stores'
 const namesOf = ({ parts }) => parts.map(({ name }) => name)
 
 /** @param {NodeHost} host */
-const roomOf = ({ options: { channel, storage, offline } }) =>
+const roomOf = ({ options: { channel, storage } }) =>
   storage === 'indexeddb' && channel.url && channel.room
-    ? { url: channel.url, room: channel.room, offline }
+    ? { url: channel.url, room: channel.room }
     : undefined
 
 /** @param {NodeHost} host */
@@ -120,7 +120,7 @@ export const leaveRooms = async (conflux, nodes, model) => {
   /** @param {Stored['room']} room */
   const leave = async (room) => {
     if (!room) return
-    forgetUser(room.url)
+    presumeUser(room.url)
     for (const job of jobs()) if (job.isResend && job.node.room === room.room) job.end()
     await platform.leaveRoom?.(room, login)
   }

@@ -1,6 +1,7 @@
 // Applies an unsent change to a state that its author may not have seen, if all of it fits exactly.
 import { UNDO } from '../data/change.js'
 import { Draft } from '../merge/draft.js'
+import { withoutNote } from '../merge/late-edits.js'
 import { undoOf } from '../merge/merge-state.js'
 import { Editor, finderFor } from '../merge/operations.js'
 import { fitPadding } from '../merge/padding.js'
@@ -45,7 +46,11 @@ export const tryChange = (state, change) => {
   const editor = new Editor(draft)
   const edits = []
   for (const given of splitRuns(change.edits)) {
-    const edit = placed(given, draft, change.label === UNDO)
+    const edit = placed(
+      /** @type {Edit} */ (withoutNote(given, true)),
+      draft,
+      change.label === UNDO,
+    )
     if (!edit) return undefined
     for (const fitted of fitPadding(edit, draft)) {
       if (editor.apply(fitted) !== 'applied') return undefined

@@ -15,6 +15,7 @@
  * @typedef {object} WriteContext What a page knows of its node when it makes a change.
  * @property {Freshness} freshness
  * @property {boolean} isConnected
+ * @property {boolean} [mayBeLate] A later page may send the change, at any time.
  * @property {Slices} [committed]
  * @property {number} [maxBytes] The limit for one change.
  * @property {Slices} [prediction] The provisional state, while it has the result of a pending

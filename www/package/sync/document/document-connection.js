@@ -26,7 +26,7 @@ import { sizeOfWrite } from './write-size.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { HeadStart } from '../../common/channel.js' */
-/** @import { SharedOptions, SharedStatus } from '../../types/shared.js' */
+/** @import { RejectedChange, SharedOptions, SharedStatus } from '../../types/shared.js' */
 /** @import * as undoEntry from '../../addons/undo/undo.js' */
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
@@ -117,6 +117,8 @@ export class DocumentConnection {
   /** @type {(() => void) | undefined} */ #stopCollecting
   /** @type {SharedStatus['error']} */ #error = null
   #isOutdated = false
+  /** The node has dropped a user's data, so it may lack a state although it has had one. */
+  #wasEmptied = false
   /** The estimated size of the staged writes since the last other edit. */
   #stagedSize = 0
   /** `pending` in the last result of `status`. */
@@ -214,6 +216,10 @@ export class DocumentConnection {
       notify()
     })
     this.host?.onAdmission(notify)
+    this.host?.onEmpty((keepsWork) => {
+      this.#wasEmptied = true
+      if (!keepsWork && !this.#connection.closed) document.forgetUser()
+    })
     this.#connection.undo?.subscribe(notify)
     this.#collectInputs()
   }
@@ -408,9 +414,13 @@ export class DocumentConnection {
   status() {
     const { connected, access } = progressOf(this.node)
     const isDenied = this.host?.admission === null
+    const isEmpty = this.#wasEmptied && !this.host?.status.hasState
+    const handedBack = this.host?.handedBack.entries
     const granted = access === 'judge' || !this.node.room ? 'write' : access
     return {
-      hasState: this.#connection.freshness !== 'early',
+      hasState: this.#connection.freshness !== 'early' && !isEmpty,
+      ...this.host?.unsent,
+      ...(handedBack?.length && { handedBack }),
       connected,
       pending: (this.#shownPending = this.#pending),
       ...this.#connection.undo?.status(),
@@ -488,6 +498,15 @@ export class DocumentConnection {
   }
 
   /**
+   * Keeps what a rejection hands back, if anything.
+   * @type {(error: any, change: RejectedChange) => void}
+   */
+  keep(error, { dropped, unconfirmed, method, args }) {
+    const work = method ? { method, args } : dropped ? { dropped } : unconfirmed && { unconfirmed }
+    if (work) this.host?.handedBack.add(withApplied(error), work)
+  }
+
+  /**
    * The fields of `onRejected`'s second argument that hand the user's work back.
    * @type {(change: Action, error: any) => Partial<Record<Handback, Dropped[]>>}
    */
@@ -511,11 +530,15 @@ export class DocumentConnection {
     // A node that has not caught up has nothing better than a fetched view.
     if (this.#connection.standIn) this.#endFirstView()
     else this.showOwnState()
-    this.#document.reject(error, {
-      ...change,
-      dropped: dropped?.map(withAppPath),
-      ...(unconfirmed && { unconfirmed: unconfirmed.map(withAppPath) }),
-      ...(estimated && { estimated: estimated.map(withAppPath) }),
-    })
+    this.#document.reject(
+      error,
+      {
+        ...change,
+        dropped: dropped?.map(withAppPath),
+        ...(unconfirmed && { unconfirmed: unconfirmed.map(withAppPath) }),
+        ...(estimated && { estimated: estimated.map(withAppPath) }),
+      },
+      this,
+    )
   }
 }

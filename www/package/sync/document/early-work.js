@@ -1,5 +1,5 @@
 // Queues a document's edits and performs, in order, until its engine has loaded.
-import { withApplied } from '../../common/errors.js'
+import { asUnsent } from '../../common/errors.js'
 import { jobs } from '../../common/finishing.js'
 import { loginStamp } from '../../common/login.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
@@ -73,11 +73,11 @@ export class EarlyWork {
     this.count++
   }
 
-  /** @param {unknown} error */
+  /** @param {Error} error */
   rejectPerforms(error) {
     const calls = this.#groups.flatMap(({ calls }) => calls.splice(0))
     this.count -= calls.length
-    for (const { reject } of calls) reject(withApplied(error))
+    for (const { reject } of calls) reject(asUnsent(error))
   }
 
   /** @type {(connection: DocumentConnection, defaults: Defaults) => void} */

@@ -9,7 +9,7 @@
 //
 // A closed document's node finishes its pending changes in the background. If a component opens the
 // document again meanwhile, it takes that node back: a new one would not show those changes.
-import { call, fail, report, withApplied } from '../../common/errors.js'
+import { asUnsent, call, fail, report, reportUnhandled } from '../../common/errors.js'
 import { withAppPaths } from '../data/change.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 import { clone, pick } from '../data/values.js'
@@ -42,6 +42,9 @@ export const FIRST_STATUS = {
   hasState: false,
   connected: false,
   pending: 0,
+  unsentElsewhere: 0,
+  unsentByOthers: 0,
+  handedBack: [],
   canUndo: false,
   canRedo: false,
   user: null,
@@ -53,7 +56,7 @@ export const FIRST_STATUS = {
 /** @type {readonly never[]} */
 const NOBODY = []
 
-const closed = () => fail('CLOSED', 'the document is closed')
+const closed = () => asUnsent(fail('CLOSED', 'the document is closed'))
 
 export class SharedDocument {
   /** @type {'idle' | 'loading' | 'open' | 'closed'} */
@@ -126,6 +129,7 @@ export class SharedDocument {
    * @type {unknown[]}
    */
   #notified = []
+  #asksBeforeLeaving = false
 
   /**
    * @param {SharedOptions<any>} options
@@ -346,13 +350,24 @@ export class SharedDocument {
     this.notify()
   }
 
-  /** @type {(error: any, change: RejectedChange) => void} */
-  reject(error, change) {
+  /** @type {(error: any, change: RejectedChange, from?: DocumentConnection) => void} */
+  reject(error, change, from = this.connection) {
     const { onRejected } = this.#handle?.options ?? {}
-    const isRollback = !change.estimated && error.code !== 'NOT_SHOWN'
-    const outcome = isRollback ? 'a change was rolled back: ' : ''
+    from?.keep(error, change)
     if (onRejected) call(onRejected, error, change)
-    else console.warn(`conflux: ${outcome}${error.message}. Handle \`onRejected\``)
+    else if (change.estimated) console.warn(`conflux: ${error.message}. Handle \`onRejected\``)
+    else {
+      const what = `a change was ${error.code === 'NOT_SHOWN' ? 'not shown' : 'rolled back'}`
+      reportUnhandled(error, what, 'Handle `onRejected`')
+    }
+  }
+
+  /** The user has left, so nothing of theirs stays on the page, or reaches the next user's node. */
+  forgetUser() {
+    const error = fail('NOT_SENT', 'the user has changed')
+    this.#dropHeld(error)
+    this.connection?.forms.drop(error)
+    if (this.placeholder) this.connection?.showOwnState()
   }
 
   /** @returns {Promise<AnyNode>} */
@@ -394,15 +409,16 @@ export class SharedDocument {
     const request = { method, args: clone(args), options, resolve() {}, reject() {} }
     const performing = new Promise((resolve, reject) => Object.assign(request, { resolve, reject }))
     // With `onRejected`, the app need not catch the promise, as with a node's `rejected` listener.
+    const { connection } = this
     if (this.#handle?.options.onRejected)
       performing.catch((error) => {
         if (request.isStored || request.isReplaced) return
-        this.reject(error, { method, args: args ?? [] })
+        this.reject(error, { method, args: args ?? [] }, connection)
       })
     if (this.firstView) this.firstView.isEdited = true
     if (this.connection) this.connection.perform(request)
     else if (this.#error || this.#phase === 'closed')
-      request.reject(withApplied(this.#error ?? closed()))
+      request.reject(asUnsent(this.#error ?? closed()))
     else (this.#early ??= new EarlyWork()).perform(request)
     this.connection?.refresh()
     this.notify()
@@ -518,9 +534,9 @@ export class SharedDocument {
    * Cancels a held gesture, and reports its edits as dropped. Only the app may commit one, because
    * during a drag a list may contain a temporary item.
    */
-  #dropHeld() {
+  #dropHeld(error = closed()) {
     const changes = this.#held && this.#endHeld(false)
-    if (changes) this.reject(closed(), { dropped: defaultsOf(changes) })
+    if (changes) this.reject(error, { dropped: defaultsOf(changes) })
   }
 
   /**
@@ -562,6 +578,17 @@ export class SharedDocument {
     this.notify()
   }
 
+  /** @param {boolean} asks Some work is only in this page's memory. */
+  #askBeforeLeaving(asks) {
+    this.#asksBeforeLeaving = asks
+    globalThis[asks ? 'addEventListener' : 'removeEventListener']?.('beforeunload', this.#ask)
+  }
+
+  /** @param {Event} event */
+  #ask = (event) => {
+    if (this.state !== this.#held?.base || this.#early) event.preventDefault()
+  }
+
   notify(isEdit = false) {
     this.buildStaged()
     const status = {
@@ -573,6 +600,8 @@ export class SharedDocument {
     }
     status.hasState ||= this.placeholder === 'last state' || Boolean(this.firstView?.stored)
     if (this.#held) status.pending++
+    const waits = this.#early?.count || this.#held || this.connection?.forms.waiting.length
+    if (Boolean(waits) !== this.#asksBeforeLeaving) this.#askBeforeLeaving(Boolean(waits))
     const isNew = Object.entries(status).some(([key, it]) => it !== Reflect.get(this.status, key))
     if (isNew) this.status = status
     const now = [

@@ -8,6 +8,7 @@ import { conflictOf, conflictOfUndo, describe, sourceOf } from './conflicts.js'
 import { applyDelta, isDelta } from './delta.js'
 import { Draft } from './draft.js'
 import { fingerprint, readable } from './identity.js'
+import { withoutNote } from './late-edits.js'
 import { requireWritten } from './merge-state.js'
 import { Editor } from './operations.js'
 import { fitPadding, isOnlyPadding } from './padding.js'
@@ -194,7 +195,8 @@ const applyDefaults = (defaults, draft, parts) => {
  *   that does not fit.
  * @returns {[Change, Draft]}
  */
-export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts, options = {}) => {
+export const judgeEdits = (change, state, parts, options = {}) => {
+  const { label, edits, bases, defaults = [] } = change
   const { isDocument, wholeOf } = options
   if (!Array.isArray(edits) || typeof label !== 'string')
     throw fail('REJECTED', 'a change needs a `label` and `edits`')
@@ -240,7 +242,9 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
   }
   // Join the edits before judging them. Joining can reorder hand-written edits, and the reducer
   // gets the joined ones.
-  const split = splitRuns(edits)
+  // A page's cached copy may be older than the value that a late edit replaces.
+  const isLate = change.isLate && !wholeOf
+  const split = splitRuns(edits.map((edit) => withoutNote(edit, isLate)))
   const packed = joinRuns(isUndo ? fitPlaces(keepReferences(split, state), state) : split)
   const judged = splitRuns(packed).flatMap((given) => {
     const edit = given.op === 'text' ? placeText(given) : given

@@ -31,6 +31,7 @@ import { withNeighbors } from './undo-places.js'
  * @property {import('../data/change.js').Dropped[]} [missed] Added by the judge: see conflicts.js.
  * @property {import('../data/change.js').Dropped[]} [estimated] Added by the judge: the text edits
  *   whose place it had to estimate.
+ * @property {boolean} [isLate] See late-edits.js.
  */
 
 /**

@@ -11,6 +11,7 @@ import { needsInferredHint } from './conflicts.js'
 import { Draft } from './draft.js'
 import { FieldWriter } from './field-writer.js'
 import { fingerprint, keySource } from './identity.js'
+import { withNote } from './late-edits.js'
 import { LongValues } from './long-values.js'
 import { judgeEdits } from './merge-judge.js'
 import { baseOf } from './merge-state.js'
@@ -332,7 +333,7 @@ export class MergeWriter {
   }
 
   /** @type {(edit: Edit, cell: Cell, context: WriteContext) => [Edit, (() => void)?]} */
-  #prepare(edit, cell, { freshness, isConnected }) {
+  #prepare(edit, cell, { freshness, isConnected, mayBeLate }) {
     if (edit.op !== 'set') return [guarded(edit, undefined, freshness)]
     if (isCounting(edit, cell)) return [countEdit(edit.path, cell.value, edit.value)]
     const suggestion = this.#warn && suggestRule(edit, cell)
@@ -343,7 +344,8 @@ export class MergeWriter {
     const safe = isBlind
       ? { ...edit, expects: fingerprint(cell.value) }
       : guarded(edit, cell.value, freshness)
-    return this.#longValues.prepare(safe, cell, isConnected)
+    const [form, settle] = this.#longValues.prepare(safe, cell, isConnected)
+    return [mayBeLate ? withNote(form, cell) : form, settle]
   }
 
   /**

@@ -31,11 +31,12 @@ import { storeText, textAfter, withoutHistories } from './text-history.js'
  *   isNew?: true,
  *   isDefault?: true,
  *   seen?: string,
+ *   was?: string,
  * }} SetEdit
  *   Without `value` it deletes. `expects` is the fingerprint of the value that it may overwrite.
  *   `isNew`: the page has created this list or object, and another page may have done so too.
  *   `isDefault`: the edit stores a default that the page has shown in place of a missing value.
- *   `seen` is for the judge: see conflicts.js.
+ *   `seen` and `was` are for the judge: see conflicts.js and late-edits.js.
  */
 /**
  * @typedef {{

@@ -57,7 +57,8 @@ const admittedClaims = (admission) => {
 export const userOf = (node) => {
   const { admission, journals, options } = hostOf(node) ?? {}
   const claims = admission && admittedClaims(admission)
-  const sub = claims ? (claims.sub ?? '') : journals?.user.subject
+  const presumed = journals && (journals.user.hasTokens ? journals.user.subject : '')
+  const sub = claims ? (claims.sub ?? '') : presumed
   if (options?.kind !== 'room' || sub === '') return ANONYMOUS
   return sub === undefined || sub === null ? null : `${sub}`
 }
