@@ -3,7 +3,8 @@
 import { after } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { startServer } from '../checker/server.mjs'
-import { OFFLINE_USERS } from '../checker/steps.mjs'
+import { SHARED } from '../checker/turn-steps.mjs'
+import { NOBODY } from '../checker/viewer.mjs'
 import { packageDir } from '../node/support.mjs'
 import { bundlePage } from './bundle-page.mjs'
 import { createGate } from './gated-site.mjs'
@@ -24,6 +25,7 @@ const flushStorage = async () => {
   }
 }
 
+const TOKEN_ROUTE = /\/token\?/
 const ENGINE_FILES = { script: '**/sharedengine.js', wasm: '**/*.wasm' }
 
 /** Waits until a page shows the first view, if its token has come with one. */
@@ -33,7 +35,7 @@ const showsView = async (page, token) => {
 
 const openDevice = async (origin, device, visit) => {
   const context = await browser.newContext(VISIBLE)
-  const offline = visit?.offline || OFFLINE_USERS.includes(device.name) ? device.name : undefined
+  const isShared = device.name === SHARED
   const firstView = visit && true
   let gate = visit && createGate()
   if (visit)
@@ -46,16 +48,19 @@ const openDevice = async (origin, device, visit) => {
     reports.get(event.page())({ is: 'uncaught', stack: event.error().stack }),
   )
 
-  const open = async (releases, report) => {
+  const open = async (releases, report, presumed) => {
     const page = idleTabs.pop() ?? (await context.newPage())
     const call = (name) => (argument) =>
       page.evaluate(([name, argument]) => user[name](argument), [name, argument])
     reports.set(page, report)
-    const query = encodeURIComponent(JSON.stringify({ ...device, offline, firstView, releases }))
-    const token = gate && page.waitForResponse(/\/token\?/)
+    const query = encodeURIComponent(
+      JSON.stringify({ ...device, firstView, isShared, presumed, releases }),
+    )
+    const token = gate && page.waitForResponse(TOKEN_ROUTE)
     await page.goto(`${origin}/?${query}`)
     await (gate ? showsView(page, token) : call('loaded')())
-    const names = ['loaded', 'ready', 'view', 'take', 'save', 'expire', 'catchUp']
+    if (isShared) await call('asked')()
+    const names = await page.evaluate('Object.keys(user)')
     return {
       ...Object.fromEntries(names.map((name) => [name, call(name)])),
       mayClose: () => true,
@@ -63,13 +68,30 @@ const openDevice = async (origin, device, visit) => {
       crash: () => page.evaluate(flushStorage).then(() => crash(page)),
     }
   }
-  return { open, letLoad: () => (gate = void gate.open()), close: () => context.close() }
+  const setSession = (value) =>
+    value === NOBODY
+      ? context.clearCookies()
+      : context.addCookies([{ name: 'session', value, url: origin, httpOnly: true }])
+  const setOffline = async (isOffline) => {
+    if (isOffline) await context.route(TOKEN_ROUTE, (route) => route.abort())
+    else await context.unroute(TOKEN_ROUTE)
+  }
+  return {
+    open,
+    setSession,
+    setOffline,
+    letLoad: () => (gate = void gate.open()),
+    close: () => context.close(),
+  }
 }
 
 export const startWorld = async (t) => {
   const file = fileURLToPath(new URL('../checker/page.js', import.meta.url))
   // The package's `sideEffects: false` does not apply to clock.mjs.
-  const options = { external: ['/shared.js', '/text.js'], ignoreAnnotations: true }
+  const options = {
+    external: ['/background.js', '/shared.js', '/text.js'],
+    ignoreAnnotations: true,
+  }
   const origin = await serve(t, packageDir, {
     '/': '<!doctype html><body><script type="module" src="checker.js"></script>',
     '/elsewhere.html': '<!doctype html>',

@@ -10,7 +10,7 @@ it('what users write is saved or handed back, also through reloads, crashes and 
   await checkSeeds(t, await startWorld(t), { turns: 20 })
 })
 
-it('an old page with `offline` that reconnects first leaves its edits for the next page to convert', async (t) => {
+it('an old page that reconnects first leaves its edits for the next page to convert', async (t) => {
   const steps = [
     { user: 'ann', do: 'type', card: 'first', at: 0, text: 'a' },
     // The page has sent these edits once, so it sends them again without waiting for IndexedDB.

@@ -64,7 +64,7 @@ export const check = async (world, source, title) => {
 
 /**
  * @param {import('node:test').TestContext} t
- * @param {object} world The `server` and `openDevice` for play.mjs.
+ * @param {object} world The `server`, `openDevice` and `users` for play.mjs.
  * @param {{ turns: number, without?: string[], visitors?: boolean }} options A turn is one or a few
  *   steps of one user, or a whole visit.
  */
@@ -75,14 +75,18 @@ export const checkSeeds = async (t, world, { turns, without = [], visitors }) =>
   const count = (table, name) => (table[name] = (table[name] ?? 0) + 1)
   for (let i = 0; i < Number(CONFLUX_SEEDS); i++) {
     const seed = Number(CONFLUX_SEED) + i
-    const next = createSteps(seed, [...without, ...CONFLUX_WITHOUT.split(',')], visitors)
+    const next = createSteps(seed, {
+      without: [...without, ...CONFLUX_WITHOUT.split(',')],
+      users: world.users,
+      visitors,
+    })
     async function* source(viewOf) {
       for (let turn = 0; turn < turns; turn++) yield* next(viewOf)
     }
     await t.test(`seed ${seed}`, async () => {
       const run = await check(world, source, `CONFLUX_SEED=${seed}`)
       for (const step of run.steps) count(totals, step.do)
-      for (const { code } of run.events) if (code) count(totals, code)
+      for (const { is, code } of run.events) if (is === 'rejected') count(totals, code)
       for (const { stage } of run.events) if (stage) count(totals, `${stage} edits`)
       for (const fate of fatesOf(run)) count(fates, fate)
       if (faultsOf(run).some(({ kind }) => kind === 'unconverted')) seedsWithUnconverted.push(seed)

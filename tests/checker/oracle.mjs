@@ -3,7 +3,7 @@
 //
 // A run has `commits`, the room's saved states in order, and `events`, each of one `user` and `tab`:
 // - `edit`: a step, with the marks that it `added` and `removed`, and the page `before` and `after`.
-//   It has the page's `version` and `isInBrowser`. `isStored` says that the page had `offline`, and
+//   It has the page's `version` and `isInBrowser`. `isStored` says that the page stores its work, and
 //   was not outdated. `stage` says how far a page with a first view had loaded.
 // - `undo`: the same for an undo or redo, as the page showed it.
 // - `rejected`: a call of `onRejected`, with the `marks` that it handed back or `estimated`. It has
@@ -13,7 +13,9 @@
 // - `uncaught`: an exception in a browser's page, with its `stack`.
 import { isDeepStrictEqual } from 'node:util'
 import { format, placesOf } from './board.mjs'
+import { forgotten } from './handed-back.mjs'
 import { misplaced } from './order.mjs'
+import { exposed, impersonated, shownToRefused } from './privacy.mjs'
 import {
   misshapen,
   savedAndDropped,
@@ -65,12 +67,19 @@ function* duplicated({ commits }) {
   }
 }
 
+/** A first view cannot show an undo, and a later rejection hands back the text as that undo left it. */
+const isUndoneOnView = (since) => {
+  const undo = since.findIndex(({ step, stage }) => step?.do === 'undo' && stage === 'connecting')
+  return undo >= 0 && since.slice(undo).some(({ is }) => is === 'rejected')
+}
+
 /** Written, not taken back by its author, and neither saved nor handed back. */
 function* unreported({ commits, events, authors }) {
   for (const [mark, user] of authors) {
     if (commits.some(({ parents }) => parents.has(mark))) continue
-    if (lastTouch(events, user, mark).last.removed.includes(mark)) continue
-    // What `offline` has stored is for the next page to send.
+    const { last, since } = lastTouch(events, user, mark)
+    if (last.removed.includes(mark) || isUndoneOnView(since)) continue
+    // What a page has stored is for the next page to send.
     const { isStored } = events.find(({ is, added }) => is === 'edit' && added.includes(mark))
     const reports = events.filter((event) => event.user === user && handsBack(event, mark))
     if (reports.some(({ code }) => !isStored || code !== 'OUTDATED')) continue
@@ -157,9 +166,13 @@ function* uncaught({ events }) {
 
 const CHECKS = {
   uncaught,
+  impersonated,
+  exposed,
+  shownToRefused,
   diverged,
   duplicated,
   unreported,
+  forgotten,
   erasedByUndo,
   partlyRestored,
   vanished,

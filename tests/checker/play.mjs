@@ -2,6 +2,8 @@
 import { startConnection } from '../browser/connection.mjs'
 import { createReader } from './room.mjs'
 import { USERS } from './steps.mjs'
+import { SHARED } from './turn-steps.mjs'
+import { shareBrowser } from './turns.mjs'
 
 /** A step that takes this long hangs, in ms. */
 const LONGEST_STEP = 60_000
@@ -24,7 +26,7 @@ const inTime = (promise) => {
  * After each step, all users who can reach the server save and catch up, unless the step has `hurry`.
  * So the links decide what is concurrent, and a replay mostly does the same again.
  */
-export const play = async ({ server, openDevice }, source) => {
+export const play = async ({ server, openDevice, users: names = USERS }, source) => {
   const room = `board-${++rooms}`
   const run = { steps: [], events: [] }
   const users = new Map()
@@ -32,10 +34,11 @@ export const play = async ({ server, openDevice }, source) => {
   const reader = createReader(server, room, (event) => run.events.push(event))
 
   /** Opens the latest version of the app. */
-  const open = async ({ name, device, tabs }, tab) => {
+  const open = async ({ name, device, tabs, shared }, tab) => {
     const releases = server.releases()
-    const report = (event) => void run.events.push({ user: name, tab, ...event })
-    tabs.set(tab, { ...(await device.open(releases, report)), releases })
+    const report = (event) => void run.events.push({ user: name, device: name, tab, ...event })
+    report({ is: 'opened' })
+    tabs.set(tab, { ...(await device.open(releases, report, shared?.presumed())), releases })
   }
 
   const join = async (name, visit) => {
@@ -52,6 +55,8 @@ export const play = async ({ server, openDevice }, source) => {
       isLoading: Boolean(visit),
     }
     users.set(name, user)
+    if (name === SHARED)
+      user.shared = await shareBrowser(user, { server, room, events: run.events })
     if (visit) connection.set((user.link = visit.link))
     await open(user, 1)
     if (!visit) await user.tabs.get(1).ready()
@@ -68,8 +73,11 @@ export const play = async ({ server, openDevice }, source) => {
 
   const settle = async () => {
     const isOnline = ({ name, link }) => link === 'up' && server.roleOf(room, name) !== 'none'
-    const online = [...users.values()].filter((user) => isOnline(user) && !user.isLoading)
-    const pages = online.flatMap(({ tabs }) => [...tabs.values()].filter(Boolean))
+    const pages = []
+    for (const user of users.values()) {
+      const open = (await user.shared?.activePages()) ?? [...user.tabs.values()].filter(Boolean)
+      if (isOnline(user) && !user.isLoading) pages.push(...open)
+    }
     await Promise.all(pages.map((page) => (isCurrent(page) ? page.save() : page.expire())))
     await Promise.all(pages.filter(isCurrent).map((page) => page.catchUp()))
   }
@@ -80,7 +88,9 @@ export const play = async ({ server, openDevice }, source) => {
     if (user.isLoading || (page && !(await page.mayClose()))) return
     await page?.[how === 'crash' ? 'crash' : 'close']()
     user.tabs.set(tab, undefined)
-    if (how !== 'close') await open(user, tab)
+    if (how === 'close') return
+    await open(user, tab)
+    await user.tabs.get(tab).reportKept()
   }
 
   const release = async ({ changes, by }) => {
@@ -98,25 +108,39 @@ export const play = async ({ server, openDevice }, source) => {
     if (step.do === 'visit') await join(step.user, step)
     // Shrinking may have left out this user's visit.
     else if (step.user && !user) return
+    else if (['reload', 'crash', 'close'].includes(step.do)) await leave(user, tab, step.do)
+    else if (user?.shared && step.do !== 'kill') await user.shared.take(step)
     else if (step.do === 'load') await load(user)
     else if (step.do === 'link') user.connection.set((user.link = step.to))
     else if (step.do === 'role') await setRole(step)
     else if (step.do === 'kill') await server.restart()
     else if (step.do === 'release') await release(step)
-    else if (['reload', 'crash', 'close'].includes(step.do)) await leave(user, tab, step.do)
     else await user.tabs.get(tab)?.take(step)
     if (!step.hurry) await settle()
   }
 
+  /** In a browser, each account that got something back reloads, dismisses some, and reloads again. */
+  const reviewHandedBack = async (user) => {
+    const { tabs, shared } = users.get(user)
+    if (!tabs.get(1).crash) return
+    const rejections = run.events.filter(({ is, device }) => is === 'rejected' && device === user)
+    for (const as of new Set(rejections.map((event) => event.user))) {
+      if (shared) await take({ user, do: 'login', as })
+      for (const name of ['reload', 'dismiss', 'reload']) await take({ user, do: name })
+    }
+  }
+
   /** Everybody comes back, one after the other, and opens the latest version in each tab. */
   const finish = async () => {
-    for (const user of new Set([...USERS, ...users.keys()])) {
-      const { tabs } = users.get(user)
+    for (const user of new Set([...names, ...users.keys()])) {
+      const { tabs, shared } = users.get(user)
       await load(users.get(user))
       for (const tab of tabs.keys()) await take({ user, tab, do: 'drop', hurry: true })
+      for (const step of shared?.lastSteps() ?? []) await take({ user, ...step })
       if (server.roleOf(room, user) === 'none') await take({ user, do: 'role', to: 'write' })
       await take({ user, do: 'link', to: 'up' })
       for (const [tab, page] of tabs) if (!isCurrent(page)) await take({ user, tab, do: 'reload' })
+      await reviewHandedBack(user)
     }
     run.views = { newcomer: await reader.visit() }
     run.commits = await reader.commits()
@@ -126,7 +150,7 @@ export const play = async ({ server, openDevice }, source) => {
 
   try {
     await inTime(server.reset())
-    await inTime(Promise.all(USERS.map((name) => join(name))))
+    await inTime(Promise.all(names.map((name) => join(name))))
     for await (const step of source(({ user, tab = 1 }) => users.get(user).tabs.get(tab)?.view())) {
       run.steps.push(step)
       await inTime(take(step))

@@ -29,7 +29,8 @@ const mayBeAddedAgain = (events, user, item) =>
 
 /** A user who is told that saved work is not saved will write it again. */
 export function* savedAndDropped({ commits, events }) {
-  for (const { user, code, unsaved } of events.filter((it) => HANDED_BACK.includes(it.code))) {
+  for (const { is, user, code, unsaved } of events) {
+    if (is !== 'rejected' || !HANDED_BACK.includes(code)) continue
     for (const mark of unsaved) {
       const isItem = mark.length > 1
       if (isItem && mayBeAddedAgain(events, user, mark)) continue
@@ -39,7 +40,7 @@ export function* savedAndDropped({ commits, events }) {
   }
 }
 
-/** With `offline`, the next page sends what was pending. Only later work can get `OUTDATED`. */
+/** In a browser, the next page sends what was pending. Only later work can get `OUTDATED`. */
 export function* storedAndDropped({ events }) {
   for (const { user, tab, code, parts } of events) {
     const work = events.filter((it) => it.user === user && it.tab === tab && it.step)
@@ -48,7 +49,7 @@ export function* storedAndDropped({ events }) {
   }
 }
 
-/** A user with `offline` has got an edit back because it could not be converted. */
+/** A user in a browser has got an edit back because it could not be converted. */
 export function* unconverted({ events }) {
   for (const { user, code, message, parts } of events)
     if (code === 'MIGRATION_FAILED' && events.some((it) => it.user === user && it.isStored))
@@ -61,7 +62,7 @@ export function* fatesOf({ commits, events }) {
     if (is !== 'edit' || step.by === 'method' || !mark) continue
     const commit = commits.find(({ state }) => placesOf(state).some(([it]) => it === mark))
     const report = events.findLast((it) => it.user === user && it.marks?.includes(mark))
-    const how = isStored ? 'with offline' : 'without offline'
+    const how = isStored ? 'if stored' : 'if not stored'
     if (commit?.version > version) yield `converted ${how}`
     else if (!commit && (report?.code === 'OUTDATED' || report?.version > version))
       yield `${report.code} ${how}`

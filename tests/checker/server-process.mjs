@@ -8,9 +8,10 @@ const { createServer } = await entry('server')
 let server
 
 const authorize = ({ headers }, room) => {
-  const sub = headers['x-user']
+  const sub = headers['x-user'] ?? /session=(\w+)/.exec(headers.cookie)?.[1]
+  if (!sub) return null
   const role = JSON.parse(readFileSync(roles, 'utf8'))[`${room}/${sub}`] ?? 'write'
-  return role === 'none' ? null : { sub, name: sub, role, claims: { history: true } }
+  return role === 'none' ? { sub } : { sub, name: sub, role, claims: { history: true } }
 }
 
 const commands = {

@@ -2,10 +2,9 @@
 import { generator } from '../node/random-edits.mjs'
 import { CHANGES } from './app.mjs'
 import { FORBIDDEN, cardsOf, findCard } from './board.mjs'
+import { SHARED, handover } from './turn-steps.mjs'
 
 export const USERS = ['ann', 'bob', 'cat']
-/** In a browser, these users have `offline`. A crash would lose the pending work of the others. */
-export const OFFLINE_USERS = ['ann', 'bob']
 /** A step without a `tab` is in the first. The second is closed until its first `reload`. */
 export const TABS = [1, 2]
 const MOST_RELEASES = 3
@@ -31,16 +30,18 @@ const FEATURES = {
   tabs: 50,
   release: 85,
   form: 70,
+  dismiss: 60,
 }
 
 /**
  * Returns a function that takes `viewOf({ user, tab })` and yields the next few steps. A closed page
  * has no view.
  * @param {number} seed
- * @param {string[]} without Features to leave out.
- * @param {boolean} [hasVisitors] Every third turn is a first visit.
+ * @param {{ without: string[], users?: string[], visitors?: boolean }} options `without` has the
+ *   features to leave out. With `visitors`, every third turn is a first visit. If the shared browser
+ *   is among the `users`, it changes hands in every second turn.
  */
-export const createSteps = (seed, without, hasVisitors) => {
+export const createSteps = (seed, { without, users = USERS, visitors: hasVisitors }) => {
   // Consecutive seeds would otherwise begin with similar numbers.
   const random = generator(Math.imul(seed, 0x9e3779b1))
   const pick = (list) => list[random(list.length)]
@@ -128,7 +129,6 @@ export const createSteps = (seed, without, hasVisitors) => {
     const changes = new Set(Array.from({ length: 1 + random(3) }, () => pick(CHANGES)))
     return { do: 'release', changes: [...changes], ...(sometimes('kill', 2) && { by: 'kill' }) }
   }
-  const canDo = (user, name) => has(name) && (name !== 'crash' || OFFLINE_USERS.includes(user))
 
   /** The last link and role that each user was given. */
   const [links, roles] = [{}, {}]
@@ -146,7 +146,8 @@ export const createSteps = (seed, without, hasVisitors) => {
       [mayRelease() && 1, release],
       [status.outdated ? 80 : has('reload') && (isAway ? 6 : 1), () => ({ do: 'reload' })],
       [has('close') && (isAway ? 2 : 1), () => ({ do: 'close' })],
-      [canDo(user, 'crash') && (isAway ? 3 : 1), () => ({ do: 'crash' })],
+      [has('crash') && (isAway ? 3 : 1), () => ({ do: 'crash' })],
+      [has('dismiss') && status.handedBack.length > 0 && 6, () => ({ do: 'dismiss' })],
     ]
   }
 
@@ -154,7 +155,7 @@ export const createSteps = (seed, without, hasVisitors) => {
   const pageOf = (user) => ({ user, ...(user !== 'bob' && sometimes('tabs', 3) && { tab: 2 }) })
   const restart = (page, names) =>
     names
-      .filter((name) => canDo(page.user, name) && random(2))
+      .filter((name) => has(name) && random(2))
       .slice(0, 1)
       .map((name) => ({ ...page, do: name }))
 
@@ -166,7 +167,7 @@ export const createSteps = (seed, without, hasVisitors) => {
       yield { ...page, ...step, ...hurry }
   }
 
-  const rivalOf = (user) => pageOf(pick(USERS.filter((other) => other !== user)))
+  const rivalOf = (user) => pageOf(pick(users.filter((other) => other !== user)))
   const setLink = (user, to) => ({ user, do: 'link', to: (links[user] = to) })
 
   /** Two users edit the same card while one of them is away. Chance alone would rarely do that. */
@@ -211,7 +212,7 @@ export const createSteps = (seed, without, hasVisitors) => {
     }
     if ((await viewOf({ user }))?.status.outdated) yield { user, do: 'reload' }
     // If all are away, the room is migrated only when this user comes back.
-    const away = [user, ...(random(3) ? USERS.filter((other) => other !== user) : [])]
+    const away = [user, ...(random(3) ? users.filter((other) => other !== user) : [])]
     for (const name of away) yield setLink(name, name === user ? pick(OUTAGES) : 'down')
     for (let left = random(3) ? 1 : 2; left > 0 && mayRelease(); left--) {
       yield* work(2 + random(7))
@@ -245,7 +246,7 @@ export const createSteps = (seed, without, hasVisitors) => {
         [mayRelease() && 1, () => [release()]],
       ])
     const link = (links[user] = pick(['up', ...OUTAGES]))
-    yield { user, do: 'visit', link, holds: pick(['script', 'wasm']), offline: random(2) === 0 }
+    yield { user, do: 'visit', link, holds: pick(['script', 'wasm']) }
     for (let turns = 1 + random(6); turns > 0; turns--) yield* work()
     yield { user, do: 'load', ...(sometimes('hurry', 2) && { hurry: true }) }
     for (let turns = random(5); turns > 0; turns--) yield* work()
@@ -255,13 +256,18 @@ export const createSteps = (seed, without, hasVisitors) => {
 
   let turns = 0
   return (viewOf) => {
+    const anything = (page) =>
+      turn(page, viewOf, (view) => [...edits(view), ...reversals(view), ...others(page.user, view)])
     if (hasVisitors && ++turns % 3 === 0) return visit(viewOf)
-    const page = pageOf(pick(USERS))
-    if (mayRelease() && sometimes('link', 9))
-      return trip(pick([...USERS, ...OFFLINE_USERS]), viewOf)
+    if (users.includes(SHARED) && ++turns % 2 === 1) {
+      const inPage = (page, step) => turn(page, viewOf, () => [[1, () => step]])
+      const edit = (page) => turn(page, viewOf, edits)
+      return handover({ random, pick, choose, has, setLink, inPage, edit, anything })
+    }
+    const page = pageOf(pick(users))
+    if (mayRelease() && sometimes('link', 9)) return trip(pick(users), viewOf)
     if (sometimes('form', 6)) return form(page, viewOf)
     if (sometimes('link', 5)) return collision(page, viewOf)
-    const choices = (view) => [...edits(view), ...reversals(view), ...others(page.user, view)]
-    return turn(page, viewOf, choices)
+    return anything(page)
   }
 }

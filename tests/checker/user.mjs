@@ -3,8 +3,10 @@
 import { appAfter, marksIn } from './app.mjs'
 import { edited, findCard, placesOf } from './board.mjs'
 import { skipSecond } from './clock.mjs'
+import { describeEntry, marksHandedBack } from './handed-back.mjs'
 import { watchVisitor } from './visitors.mjs'
 
+const isInBrowser = 'document' in globalThis
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
 const marksOf = (state) => placesOf(state).map(([mark]) => mark)
 
@@ -17,9 +19,10 @@ const difference = (before, after) => {
 
 /**
  * `library` is the module `conflux-wasm/shared`. `createField(board, path)` returns a bound field with `setSelectionRange`, `paste` and `unbind`.
- * `report` gets the events that oracle.mjs describes.
+ * `report` gets the events that oracle.mjs describes. A page of the shared browser has a `viewer`.
  */
-export const createUser = ({ library, createField, releases, options, report }) => {
+export const createUser = ({ library, createField, releases, options, viewer, ...given }) => {
+  const report = (event) => given.report({ ...event, ...(viewer && { user: viewer.account() }) })
   const app = appAfter(releases)
   const { version } = app.rules
   /** The open form: its card and column when it opened, and the text in its field. */
@@ -30,6 +33,10 @@ export const createUser = ({ library, createField, releases, options, report }) 
   ) => {
     // Its next save could have two changes in one word, which count as a replacement of that word.
     form = undefined
+    // The user has left during a drag.
+    if (code === 'NOT_SENT' && !args) reportHeld()
+    const marks = marksHandedBack({ dropped, unconfirmed, args })
+    viewer?.look(marks)
     const parts = [...dropped, ...unconfirmed]
     const items = dropped.flatMap(({ value }) => (Array.isArray(value) ? value : []))
     report({
@@ -39,7 +46,7 @@ export const createUser = ({ library, createField, releases, options, report }) 
       version,
       parts,
       unsaved: [...items.map(({ id }) => id), ...marksIn(applied === 'no' && args)],
-      marks: marksIn([parts.map(({ value }) => value), args]),
+      marks,
       estimated: marksIn(estimated.map(({ value }) => value)),
     })
   }
@@ -51,16 +58,17 @@ export const createUser = ({ library, createField, releases, options, report }) 
   })
   const visitor = options.firstView ? watchVisitor(board, app, report) : undefined
   const stage = () => (board.node?.status().hasState ? 'live' : board.node ? 'connecting' : 'view')
-  const reportWork = (event) =>
+  const reportWork = (event, canBeStored = true) =>
     report({
       ...event,
       version,
       stage: visitor && stage(),
-      isInBrowser: 'document' in globalThis,
-      isStored: Boolean(options.offline) && !board.status().outdated,
+      isInBrowser,
+      isStored: canBeStored && isInBrowser && !board.status().outdated,
     })
   /** The running drag. Its `edits` count only once it is dropped. */
   let hold
+  const reportHeld = () => hold?.edits.splice(0).forEach((event) => reportWork(event))
   let focus
 
   const typeInField = ({ card, at, erase = 0, text }) => {
@@ -116,7 +124,9 @@ export const createUser = ({ library, createField, releases, options, report }) 
     const meant = [...text.slice(at, at + erase)]
     const erased = isWaiting ? meant : meant.filter((mark) => removed.includes(mark))
     if (isWaiting) step = { ...step, by: 'method' }
-    reportWork({ is: 'edit', step, added: [...step.text], removed: erased, before, after })
+    const event = { is: 'edit', step, added: [...step.text], removed: erased, before, after }
+    // Until the node has the room, a save waits in memory.
+    reportWork(event, stage() === 'live')
   }
 
   const reverse = (step) => {
@@ -134,11 +144,18 @@ export const createUser = ({ library, createField, releases, options, report }) 
     pause: skipSecond,
     hold: () => (hold ??= { end: board.gesture({ hold: true }), edits: [] }),
     drop() {
-      for (const event of hold?.edits ?? []) reportWork(event)
+      reportHeld()
       hold = void hold?.end()
     },
     cancel: () => (hold = void hold?.end.cancel()),
+    dismiss() {
+      const [entry] = board.status().handedBack
+      if (entry) report({ is: 'dismissed', ...describeEntry(entry) })
+      entry?.dismiss()
+    },
   }
+  // Conflux must have ended the drag by then. The form is the app's to close.
+  viewer?.watch(board, () => (form = void commands.drop()))
 
   /** Awaits something that needs the connection, and cuts the page's backoff short meanwhile. */
   const online = async (start) => {
@@ -173,9 +190,20 @@ export const createUser = ({ library, createField, releases, options, report }) 
     }),
     /** Each step is an event handler of its own. */
     async take(step) {
-      ;(commands[step.do] ?? edit)(step)
+      // Nobody types in a page that is still another's.
+      if (!viewer || step.as === viewer.name()) (commands[step.do] ?? edit)(step)
       await sleep(0)
     },
+    reportKept() {
+      if (!isInBrowser || viewer?.name() !== viewer?.account()) return
+      report({ is: 'kept', entries: board.status().handedBack.map(describeEntry) })
+    },
+    async reconnect() {
+      board.node.reconnect()
+      await sleep(0)
+      await viewer.asked()
+    },
+    ask: (name) => online(() => viewer.isFor(name)),
     save: () => online(board.settled),
     /** Resolves when the page knows of a newer version, and has told the user what is not saved. */
     async expire() {
