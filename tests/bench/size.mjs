@@ -7,7 +7,7 @@ import { packageDir } from '../node/support.mjs'
 
 export const compares =
   'The JavaScript and WebAssembly that a browser downloads, bundled and minified by esbuild, with gzip -9. conflux ' +
-  '1.1.8 excludes Redis and the Node.js polyfills that it needs. A document has `createShared` and `useShared`, without React.'
+  '1.1.8 excludes Redis and the Node.js polyfills that it needs. A document is in a room, and has `createShared` and `useShared`, without React.'
 
 const OWN = 'conflux-wasm'
 
@@ -39,18 +39,20 @@ const kilobytes = (files) => files.reduce((sum, bytes) => sum + gzipped(bytes), 
 
 /** What a document loads before its first paint, without and with a text field, and its engine. */
 const ofDocument = async () => {
-  const external = ['react', './sharedengine.js', './sharedfirstview.js']
+  const external = ['react', './offline.js', './sharedengine.js', './sharedfirstview.js']
   const options = { bundle: true, minify: true, format: 'esm', write: false }
   const first = "export { createShared } from './shared.js'; export { useShared } from './react.js'"
   const bundles = await Promise.all([
     ...[first, `${first}; export { textRef } from './text.js'`].map((contents) =>
       build({ ...options, external, stdin: { contents, resolveDir: packageDir } }),
     ),
-    build({
-      ...options,
-      external: ['./conflux.js', './sharedmigration.js'],
-      entryPoints: [path.join(packageDir, 'sharedengine.js')],
-    }),
+    ...['sharedengine.js', 'offline.js'].map((name) =>
+      build({
+        ...options,
+        external: ['./conflux.js', './sharedmigration.js'],
+        entryPoints: [path.join(packageDir, name)],
+      }),
+    ),
   ])
   return bundles.map(({ outputFiles }) => outputFiles[0].contents)
 }
@@ -58,9 +60,9 @@ const ofDocument = async () => {
 export default async ({ results, rounds }) => {
   for (const _ of rounds(1)) {
     const core = downloads(packageDir)
-    const [first, withField, engine] = await ofDocument()
+    const [first, withField, ...engine] = await ofDocument()
     results.add('gzipped', OWN, 'KB', kilobytes(core), OWN)
-    results.add('gzipped', 'a document', 'KB', kilobytes([first, engine, ...core]), OWN)
+    results.add('gzipped', 'a document', 'KB', kilobytes([first, ...engine, ...core]), OWN)
     results.add('gzipped', 'a document, before its first paint', 'KB', kilobytes([first]), OWN)
     results.add(
       'gzipped',

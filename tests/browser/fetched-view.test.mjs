@@ -368,7 +368,7 @@ it("is requested for each room's first visit only", async (t) => {
   await first.evaluate('board.ready()')
   await hasCachedCopy(first)
   await (await site.visit(WITH_VIEW)).evaluate('board.ready()')
-  assert.deepEqual([site.count(/token/), site.count(/token\?firstView/)], [2, 1])
+  assert.deepEqual([site.count(/token/), site.count(/firstView=/)], [2, 1])
 
   site.hold('script')
   const other = await site.visit("{ firstView: true, room: 'board:2' }")

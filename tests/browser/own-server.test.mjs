@@ -398,15 +398,11 @@ it('the author of a card types in it offline, before and after a reload', async 
   ])
 })
 
-it('docs/operations.md: the server never sees the change of a page that has closed', async (t) => {
-  const { ann, context, open, verdicts, connect } = await openUnconnected(t, false)
+it('docs/operations.md: the change of a page that has closed waits in its browser', async (t) => {
+  const { ann, context, open, verdicts, connect } = await openUnconnected(t)
   await ann.goto('about:blank')
   connect()
   const next = await openPage(context, `${open.site}/?ann#two-minutes-later`)
-  await next.waitForFunction('globalThis.rejected?.length > 0 && board.status().hasState')
-  await next.evaluate('board.settled()')
-  // A browser may freeze the page that the user leaves, and then its change could still be sent.
-  for (const code of await next.evaluate('rejected'))
-    assert.match(code, /^(NOT_SENT|OUTCOME_UNKNOWN)$/)
-  assert.deepEqual(verdicts, [])
+  await next.waitForFunction('globalThis.board?.getState().cards.length === 1')
+  assert.deepEqual([await next.evaluate('rejected'), verdicts.length > 0], [[], true])
 })

@@ -146,11 +146,18 @@ function* survived({ removals, events, commits }) {
   }
 }
 
-/** No run is long enough for a text to forget its edits, unless its card is deleted and restored. */
-function* needlessEstimate({ events, removals }) {
+/**
+ * No run is long enough for a text to forget its edits, unless its card is deleted and restored, or a
+ * release gives it another path.
+ */
+function* needlessEstimate({ events, removals, steps }) {
+  const releases = steps.filter((step) => step.do === 'release')
+  const movesTexts = ({ changes }) =>
+    changes.some((it) => !['renameMethod', 'addVotes'].includes(it))
   for (const { user, estimated: [mark] = [] } of events) {
     if (!mark || events.some((it) => it.user === user && it.estimated?.length === 0)) continue
-    const { step } = events.find(({ is, added }) => is === 'edit' && added.includes(mark)) ?? {}
+    const { step, version } = events.find((it) => it.is === 'edit' && it.added.includes(mark)) ?? {}
+    if (version && releases.slice(version - 1).some(movesTexts)) continue
     if (!removals.some((it) => it.mark === step?.card)) yield `${user} got an estimate for ${mark}`
   }
 }

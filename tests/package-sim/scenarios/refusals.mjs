@@ -1,5 +1,6 @@
 // A session ends without `logout()`, and the server refuses whoever is at the browser.
 import assert from 'node:assert/strict'
+import { tokenOf } from '../saving/relay.mjs'
 import { scenario } from './scene.mjs'
 
 const OFFLINE = { users: 'logout', offline: true }
@@ -77,6 +78,18 @@ export default [
     scene.user = 'bob'
     const bob = await scene.open()
     assert.deepEqual([bob.shown, bob.status.unsentByOthers], ['', 1])
+  }),
+
+  scenario("work from before a freeze is not the next token's", OFFLINE, async (scene) => {
+    await (await scene.open()).close()
+    const tab = await scene.blank()
+    let token = new tab.global.Promise(() => {})
+    await tab.start({ channel: { token: () => token } })
+    await tab.add('a')
+    await tab.freeze()
+    token = tokenOf('bob')
+    await tab.resume(1_000)
+    assert.deepEqual([tab.status.connected, tab.shown, tab.status.unsentByOthers], [true, '', 1])
   }),
 
   scenario('a connected page follows the user of a new tab', OFFLINE, async (scene) => {

@@ -61,7 +61,7 @@ export class HandedBackList {
     if (this.#isAnnouncing) return
     this.#isAnnouncing = true
     this.#announce()
-    setTimeout(() => {
+    queueMicrotask(() => {
       this.#isAnnouncing = false
       this.#announce()
     })

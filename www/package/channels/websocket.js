@@ -357,6 +357,8 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   const handleAway = (away) => {
     if (away === isAway) return
     isAway = away
+    // The next token may come hours later, and no longer says who has opened this page.
+    if (away) relation.token(undefined)
     restart('the page was suspended')
   }
 

@@ -60,7 +60,7 @@ const beginNextLogin = () => {
 /** With cookies blocked, and outside of pages, nothing is stored. */
 const hasStorage = () => {
   try {
-    return Boolean(globalThis.localStorage)
+    return Boolean(globalThis.document && localStorage)
   } catch {
     return false
   }

@@ -502,7 +502,8 @@ export class DocumentConnection {
    * @type {(error: any, change: RejectedChange) => void}
    */
   keep(error, { dropped, unconfirmed, method, args }) {
-    const work = method ? { method, args } : dropped ? { dropped } : unconfirmed && { unconfirmed }
+    const edits = unconfirmed ? { unconfirmed } : dropped?.length && { dropped }
+    const work = method ? { method, args } : edits
     if (work) this.host?.handedBack.add(withApplied(error), work)
   }
 
