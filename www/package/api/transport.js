@@ -85,7 +85,11 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
       app: () => ({ node: context.node, view: context.machine.privateView }),
       outdated: () => notice(context, 'outdated', 'Infinity', ''),
       secret: () => context.journals?.set.next.secret,
-      epoch: () => context.journals?.set.next.epoch ?? 0,
+      epoch() {
+        // A socket that the page has opened early may greet the relay before the core's first turn.
+        context.journals?.deletion.noteEpoch()
+        return context.journals?.set.next.epoch ?? 0
+      },
       greeted(greeting) {
         if (greeting.snapshot) context.core.wantSnapshot()
         context.mayJudge = Boolean(greeting.mayJudge)
