@@ -16,6 +16,6 @@ export const createShared = (options) =>
     loadEngine(document, document.options.conflux, () => {
       requestCore(new URL('conflux_bg.wasm', import.meta.url))
       // A room's node waits for this, and reports a failure.
-      if (document.options.room) import('./offline.js').catch(() => {})
+      if (document.options.room) import('../storage/journals/offline.js').catch(() => {})
     }),
   )
