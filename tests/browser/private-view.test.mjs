@@ -84,14 +84,11 @@ for (const [library, markup] of Object.entries(MARKUP)) {
     await page.evaluate('node.reconnect()')
     await shows('third')
 
-    // This page has not loaded that entry, and keeps its connection.
+    // This page has not loaded that entry, and leaves the room all the same.
     await otherTab.evaluate(`import('/conflux-wasm/background.js')
       .then(({ logout }) => logout()).then(() => localStorage.clear())`)
     await shows('none')
-    const views = seen.views
-    await hide('fourth')
-    await page.evaluate('node.read()')
-    assert.equal(seen.views, views)
+    await eventually(() => page.evaluate('!node.status().connected'))
 
     // The rendered view does not come back while the next user's node connects, or without a node.
     assert.deepEqual(await page.evaluate('readWithoutAdmission()'), [null, null])

@@ -12,7 +12,7 @@ beforeEach(() => process.removeAllListeners('unhandledRejection'))
 for (const mistake of MISTAKES) {
   it(`finds ${mistake.name}: ${mistake.why}`, async (t) => {
     const script = await bundle(apply(mistake), 'saving/app.js')
-    for (let seed = 1; seed <= 300; seed++) {
+    for (let seed = 1; seed <= 500; seed++) {
       const { failure } = await new SavingWorld(script, {
         seed,
         conditions: mistake.conditions,

@@ -86,6 +86,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/background.",
     "browser/users.",
     "browser/documents.",
+    "browser/document-owners.",
     "browser/app-life.",
     "browser/document-work.",
     "browser/document-migrations.",
