@@ -175,7 +175,7 @@ export class Context {
   denial
   /** @type {Set<() => void>} */
   onAdmission = new Set()
-  /** @type {Set<(keepsWork?: boolean) => void>} */
+  /** @type {Set<(keepsWork?: boolean, isRefused?: boolean) => void>} */
   onEmpty = new Set()
   /** Stored work that this node does not send (storage/journals/tally.js). */
   unsent = { unsentElsewhere: 0, unsentByOthers: 0 }

@@ -132,6 +132,11 @@ export class NodeHost {
     return journals?.set.isStored ? journals : undefined
   }
 
+  /** Whom a page's node works for, also if it stores nothing. */
+  get user() {
+    return this.#context.journals?.user
+  }
+
   /** What has let the node into its room: `undefined` until then, and `null` after a refusal. */
   get admission() {
     return this.#context.admission
@@ -154,8 +159,9 @@ export class NodeHost {
   /**
    * Calls the listener just before the node stops showing its user's data, because that user has
    * left. Returns a function that removes it.
-   * @param {(keepsWork?: boolean) => void} listener `keepsWork`: the page had only presumed that
-   *   user, and what was done in it is the new one's.
+   * @param {(keepsWork?: boolean, isRefused?: boolean) => void} listener `keepsWork`: the page had
+   *   only presumed that user, and what was done in it is the new one's. `isRefused`: the new one has
+   *   no access.
    */
   onEmpty(listener) {
     const listeners = this.#context.onEmpty.add(listener)
@@ -299,9 +305,9 @@ export class JournalHost extends NodeHost {
     this.refuse = (refusal) => emitStoredRejection(context, refusal)
     /** @type {(action: unknown) => void} Reports the action of a stored perform. */
     this.accept = (action) => context.onStoredAction.forEach((listener) => listener(action))
-    /** @param {boolean} [keepsWork] See `onEmpty`. */
-    this.empty = (keepsWork) => {
-      for (const listener of [...context.onEmpty]) call(listener, keepsWork)
+    /** @type {(keepsWork?: boolean, isRefused?: boolean) => void} See `onEmpty`. */
+    this.empty = (keepsWork, isRefused) => {
+      for (const listener of [...context.onEmpty]) call(listener, keepsWork, isRefused)
       if (!keepsWork) context.handedBack.inMemory = []
       context.unsent = { unsentElsewhere: 0, unsentByOthers: 0 }
     }

@@ -342,6 +342,8 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   /** @param {string} why Ends the connection or the attempt, and begins another if that is allowed. */
   const restart = (why) => {
     if (isClosed) return
+    // The next token may come hours later, and no longer says who has opened this page.
+    if (!mayConnect()) relation.token(undefined)
     requests++
     tell('ended', 'final')
     if (socket?.readyState <= 1) {
@@ -357,8 +359,6 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   const handleAway = (away) => {
     if (away === isAway) return
     isAway = away
-    // The next token may come hours later, and no longer says who has opened this page.
-    if (away) relation.token(undefined)
     restart('the page was suspended')
   }
 
@@ -574,6 +574,8 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       address = withQuery(url, `room=${encodeURIComponent(room)}${who}`)
       line = relation.connection(isRoom && tokens.canChange)
       if (gate) gate.onChange = () => restart('`disconnect()` was called')
+      // The node knows its user only after it has been created.
+      queueMicrotask(() => isClosed || mayConnect() || relation.token(undefined))
       tell('start')
       stops = [platform.onReturn?.(() => tell('woke')), isRoom && platform.onAway?.(handleAway)]
     },
@@ -591,11 +593,14 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     async checkUser() {
       if (!isRoom || !tokens.canChange || !mayConnect()) return
       const known = pass && subjectOf(pass)
-      const subject = await new Tokens(token).next().then(
-        (next) => next && subjectOf(next),
-        (error) => (isRefusal(error) ? undefined : known),
-      )
-      if (subject !== known) restart('the user has changed')
+      try {
+        const next = await new Tokens(token).next()
+        if ((next && subjectOf(next)) !== known) restart('the user has changed')
+        // Another room's refusal may have made the browser forget this user.
+        else if (next && isOpen() && pass && subjectOf(pass) === known) relation.token(next)
+      } catch (error) {
+        if (known !== undefined && isRefusal(error)) restart('the user has changed')
+      }
     },
     askForCopy() {
       if (isOpen()) socket.send('{"copy":true}')

@@ -144,8 +144,9 @@ export interface ProviderEvents {
   /** The node has emitted an error, such as `RELAY` or `UNAUTHORIZED`. */
   'connection-error'(error: ConfluxError, provider: ConfluxProvider<any, any>): void
   /**
-   * A change was rejected, or the room has gone back (`ROOM_ROLLED_BACK`, `ROOM_DELETED`). Nothing
-   * more is sent. Stop the editor, and call `retry()` or start again with a new `Y.Doc`.
+   * A change was rejected, the room has gone back (`ROOM_ROLLED_BACK`, `ROOM_DELETED`), or the user
+   * is no longer logged in (`UNAUTHORIZED`). Nothing more is sent. Stop the editor, and call `retry()`
+   * or start again with a new `Y.Doc`.
    */
   rejected(error: ConfluxError): void
 }

@@ -87,6 +87,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/users.",
     "browser/documents.",
     "browser/document-owners.",
+    "browser/yjs-owners.",
     "browser/app-life.",
     "browser/document-work.",
     "browser/document-migrations.",

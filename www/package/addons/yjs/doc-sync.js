@@ -13,6 +13,7 @@ import { withoutCopy } from '../../common/listeners.js'
 import { DocReader } from './doc-reader.js'
 import { DocWriter } from './doc-writer.js'
 
+/** @import { Stamp } from '../../storage/journals/ownership.js' */
 /** @import { ConfluxError } from '../../types/index.js' */
 /** @import { Field, Outgoing } from './doc-writer.js' */
 /**
@@ -59,6 +60,11 @@ export class DocSync {
   /** Rejections of what was sent before a `retry()` do not count. */
   #attempt = 0
   #isClosed = false
+  /**
+   * Set from when the node's user has left until they are back. The document cannot drop their text.
+   * @type {Stamp | undefined}
+   */
+  #author
 
   /**
    * @param {Field} field
@@ -97,6 +103,11 @@ export class DocSync {
         this.#writer.handleRejection(reason, Object(args).at(-1)?.id)
         this.#handleLoss(reason)
       }),
+      hostOf(node)?.onEmpty((keepsWork, isRefused) => {
+        // A page that has presumed the wrong user may go on, unless it shows too much.
+        const showsOthers = !this.#isOnlyTyped && (this.#hasPreviewed || isRefused)
+        if (keepsWork ? showsOthers : doc.store.clients.size > 0) this.#waitForAuthor()
+      }),
     ]
     if (doc.store.clients.size === 0) return
     this.#initialized = Promise.resolve()
@@ -109,6 +120,16 @@ export class DocSync {
 
   get isLoading() {
     return this.#phase === 'loading'
+  }
+
+  /** Whether all of the document's content was made in it. */
+  get #isOnlyTyped() {
+    return [...this.#doc.store.clients.keys()].every((client) => client === this.#doc.clientID)
+  }
+
+  get #isAuthorBack() {
+    const user = hostOf(this.#field.node)?.user
+    return Boolean(this.#author && user?.isLoggedIn && user.owns(this.#author))
   }
 
   /** Resolves when what was sent so far has settled. */
@@ -171,6 +192,7 @@ export class DocSync {
     if (!isCurrent()) return
     this.#reader.receive()
     if (this.#reader.hasMissing()) this.#stop(this.#rollbackError())
+    else if (this.#isAuthorBack) this.retry(false)
     else if (this.#isAhead) this.#flush(true)
     this.#setPhase('synced')
     if (this.#hasPreviewed) this.#checkPreviewed()
@@ -178,11 +200,10 @@ export class DocSync {
 
   /** Inserts the initial content if the document is new. */
   async #initialize() {
-    const { store, clientID, gc } = this.#doc
+    const { gc } = this.#doc
     this.#reader.receive()
     // Typing that has begun before the connection does not count as content.
-    const isNew = [...store.clients.keys()].every((client) => client === clientID)
-    if (!isNew || this.error || this.#field.node.status().access === 'read') return
+    if (!this.#isOnlyTyped || this.error || this.#field.node.status().access === 'read') return
     const scratch = new Y.Doc({ gc })
     this.#isInitializing = true
     try {
@@ -272,6 +293,15 @@ export class DocSync {
     if (!this.#isClosed && !this.error && !this.#isAhead && this.#reader.unsent()) this.#stop(error)
   }
 
+  #waitForAuthor() {
+    if (this.#author) return
+    this.#author = hostOf(this.#field.node)?.user?.stamp
+    const why = "this Y.Doc's user is no longer logged in: another user needs a new Y.Doc"
+    this.#stop(fail('UNAUTHORIZED', why))
+    // Once the node has dropped its state.
+    queueMicrotask(() => this.#isClosed || this.#phase === 'paused' || this.#load(false))
+  }
+
   #rollbackError() {
     const advice = 'load it into a new Y.Doc, or call retry({ force: true }) to send this one'
     return hostOf(this.#field.node)?.ending.wasDeleted
@@ -294,12 +324,14 @@ export class DocSync {
   /** @param {boolean} force Also sends what the room has lost. */
   retry(force) {
     if (this.#isClosed) return
+    if (this.#author && !this.#isAuthorBack) throw this.error
     // While the node catches up, the room only seems to lack something.
     const isCertain = this.isSynced || ROLLBACKS.includes(this.error?.code ?? '')
     if (force) this.#reader.forgetMissing()
     else if (isCertain && this.#reader.hasMissing()) throw this.#rollbackError()
     this.#attempt++
     this.error = null
+    this.#author = undefined
     this.#writer.cancelFailed()
     this.#flush(true)
   }

@@ -35,6 +35,11 @@ const hostFor = (document) => {
     get ending() {
       return hostOf(nodeOf(document))?.ending ?? {}
     },
+    get user() {
+      return hostOf(nodeOf(document))?.user
+    },
+    /** @param {() => void} listener */
+    onEmpty: (listener) => followNode(document, (node) => hostOf(node)?.onEmpty(listener)),
     now: () => hostOf(nodeOf(document))?.now(),
     catchUp: () => untilCurrent(document, (node) => hostOf(node)?.catchUp()),
     /** @param {(refusal: unknown) => void} listener */

@@ -64,7 +64,7 @@ export class Logins {
     if (this.#journals.isClosed) return
     // Only a token binds a name.
     const isKnown = subject !== undefined && (!user.isUnbound || subject === user.stamp.name)
-    if (isKnown) return void this.#use(subject)
+    if (isKnown) return void this.#use(subject, true)
     const { user: known, name } = user.stamp
     const hides = !user.isAway && (known ?? name) !== null
     if (hides) this.#host.empty()
@@ -84,15 +84,17 @@ export class Logins {
   }
 
   /** @param {string} subject */
-  #use(subject) {
+  #use(subject, isRefused = false) {
     const [user, journals] = [this.#user, this.#journals]
     const [change, wasAway] = [user.compare(subject), user.isAway]
     if (change === 'leftover') return false
     if (change === 'other') this.#keepForOwner()
     if (change === 'first') {
-      this.#host.empty(true)
+      this.#host.empty(true, isRefused)
       journals.clearShown()
     }
+    // Nobody can tell who has edited since the logout.
+    if (wasAway && user.subject === null) this.#host.handedBack.inMemory = []
     user.use(subject)
     if (!wasAway && change === 'same' && JSON.stringify(user.stamp) === journals.openedAs)
       return true
