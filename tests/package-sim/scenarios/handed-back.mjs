@@ -31,6 +31,28 @@ export default [
     assert.equal((await scene.open()).saved, 'a')
   }),
 
+  scenario('a call that times out after a 401 waits for its author', OFFLINE, async (scene) => {
+    const tab = await scene.workOffline('')
+    await tab.add('b', { timeout: 10_000 })
+    scene.refusal = { status: 401 }
+    await tab.connect(20_000)
+    assert.deepEqual([tab.outcomes.b, tab.handedBack], ['TIMEOUT', ''])
+    await tab.close()
+    scene.refusal = undefined
+    assert.equal((await scene.open()).handedBack, 'b')
+  }),
+
+  scenario("an edit after a logout is not in the next user's list", OFFLINE, async (scene) => {
+    const tab = await scene.open()
+    scene.refusal = { status: 401 }
+    await tab.logout()
+    await tab.add('a')
+    assert.equal(tab.handedBack, 'a')
+    Object.assign(scene, { refusal: undefined, user: 'bob' })
+    await tab.run(() => tab.node.reconnect(), 2_000)
+    assert.deepEqual([tab.status.connected, tab.handedBack], [true, ''])
+  }),
+
   scenario('a new perform does not wait for the disk', OFFLINE, async (scene) => {
     const tab = await scene.open()
     await tab.add('a')

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { tokenOf } from '../saving/relay.mjs'
 import { scenario } from './scene.mjs'
+import { logIn } from './users.mjs'
 
 const OFFLINE = { users: 'logout', offline: true }
 const REFUSALS = {
@@ -54,6 +55,42 @@ export default [
     await tab.add('c')
     assert.deepEqual([tab.shown, tab.status.unsentByOthers], ['ac', 1])
   }),
+
+  scenario('the login after a refusal does not bind a name', OFFLINE, async (scene) => {
+    const named = { offline: 'ann@example.com' }
+    const tab = await scene.openOffline(named)
+    await tab.add('a')
+    scene.refusal = { status: 401 }
+    await tab.connect()
+    Object.assign(scene, { refusal: undefined, user: 'bob' })
+    await tab.run(() => tab.node.reconnect(), 2_000)
+    await tab.add('b')
+    assert.equal(tab.authors, 'bob:b')
+    await tab.close()
+    scene.user = 'ann'
+    assert.equal((await scene.open(named, 1_000)).authors, 'bob:b ann:a')
+  }),
+
+  scenario("another room's 401 leaves a connected user presumed", OFFLINE, async (scene) => {
+    const tab = await scene.open()
+    await tab.add('a')
+    const refused = Object.assign(new Error('no'), { status: 401 })
+    await scene.open({ channel: { room: 'other', token: () => Promise.reject(refused) } }, 5_000)
+    assert.equal((await scene.openOffline()).shown, 'a')
+  }),
+
+  scenario(
+    'a window that was cached during a logout returns with the user',
+    OFFLINE,
+    async (scene) => {
+      const tab = await scene.open()
+      await tab.add('a')
+      await tab.cache()
+      await logIn(scene, 'ann')
+      await tab.restore(5_000)
+      assert.deepEqual([tab.status.connected, tab.shown], [true, 'a'])
+    },
+  ),
 
   scenario('a 403 for the same user leaves the room visible', OFFLINE, async (scene) => {
     await (await scene.workOffline()).close()

@@ -156,6 +156,16 @@ export default [
     }),
   ),
 
+  scenario('adoptUnsent() does not revive expired work', OFFLINE, async (scene) => {
+    await store(scene, 'a', false, { token: tokenOf('guest') })
+    await scene.pass(120_000)
+    const tab = await scene.open()
+    await tab.evaluate(() => tab.global.background.adoptUnsent(tab.node, 'guest'))
+    await scene.pass(1_000)
+    tab.expectSaid(/^refused add\(a\) v1 NOT_SENT no$/)
+    assert.deepEqual([tab.saved, tab.handedBack], ['', 'a'])
+  }),
+
   scenario('adoptUnsent() takes the work of an open guest page', OFFLINE, async (scene) => {
     scene.user = 'guest'
     const tab = await scene.workOffline()

@@ -54,7 +54,9 @@ export class HandedBackList {
     const time = (this.#lastTime = Math.max(Date.now(), this.#lastTime + 1))
     const entry = Object({ id: `${time}-${drawSecret()}`, time, code, message, applied, ...work })
     const [prefix, user] = [this.#prefix, this.#context.journals?.user]
-    const mayStore = prefix && user && !user.isAway
+    // While nobody is logged in, only work from before that has a known author.
+    const hasAuthor = user?.isAway ? code !== 'UNAUTHORIZED' && user.owns(user.stamp) : true
+    const mayStore = prefix && user && hasAuthor
     if (!mayStore || !storeEntry({ key: prefix + entry.id, stamp: user.stamp, entry }))
       this.inMemory = [...this.inMemory, this.#withDismiss(entry)].slice(-MAX_ENTRIES)
     // Thousands of performs can fail at once, and reading the list for each would be slow.

@@ -244,7 +244,10 @@ export class Journals {
 
   #return() {
     this.logins.finishLogout()
-    if (this.#isAway) this.#opening = this.#open()
+    if (!this.#isAway) return
+    // Like a new page, it cannot tell whether the user who has logged out has logged in again.
+    this.user.handle({ type: 'expect' })
+    this.#opening = this.#open()
   }
 
   /** A page that is shown again may have been suspended, so it resumes. */

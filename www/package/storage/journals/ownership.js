@@ -43,7 +43,7 @@ import { ENDED } from '../../common/login.js'
  * - `forget`: the node has put away the work of the user who has logged out.
  * - `miss`: the token function has failed or returned nothing.
  * - `refusal`: the server says that nobody is logged in.
- * - `expect`: the app says that somebody has logged in.
+ * - `expect`: somebody may have logged in, also the user who has left.
  * - `token`: the server has named this subject.
  * - `presume`: the node looks for this subject's work until it has a token.
  * @typedef {{ type: 'login', id: string, logins: Logins }
@@ -163,7 +163,9 @@ export const compareSubject = (owner, subject, logins) => {
   const isBack = logins.id === owner.newest && logins.users[url] === subject
   const hasLeft = departed && (departed.subject ?? logins.earlier[0]?.users[url]) === subject
   if (hasLeft && !isBack && owner.login !== ENDED) return 'leftover'
-  const known = owner.subject ?? (name === undefined ? undefined : logins.names.get(name))
+  const bound = name === undefined ? undefined : logins.names.get(name)
+  // After a refusal anybody may log in, so that token says nothing about the name.
+  const known = owner.subject ?? bound ?? (certainty === 'away' ? name : undefined)
   if (known === undefined || known === subject) return 'same'
   return certainty === 'presumed' ? 'first' : 'other'
 }

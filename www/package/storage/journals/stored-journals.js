@@ -180,7 +180,7 @@ export class StoredJournals {
   async restamp({ secret, header, tail, database, last }, stamp) {
     if (tail) {
       const prefix = tail.key.slice(0, tail.key.lastIndexOf(']') + 1)
-      writeTail(prefix, { ...tail, ...stamp }, tail)
+      writeTail(prefix, { ...tail, ...stamp }, tail, tail.time)
     }
     if (database && last > 0) await this.queuesOf(database).restamp(secret, { ...header, ...stamp })
   }

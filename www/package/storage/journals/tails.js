@@ -96,9 +96,9 @@ export const readTails = (prefix) => {
  * @param {Tail} [previous]
  * @returns {Tail}
  */
-export const writeTail = (prefix, fields, previous) => {
+export const writeTail = (prefix, fields, previous, time = Date.now()) => {
   const key = prefix + drawSecret()
-  const tail = { ...fields, key, time: Date.now(), replaces: previous?.key }
+  const tail = { ...fields, key, time, replaces: previous?.key }
   local().setItem(key, JSON.stringify({ ...tail, key: undefined }))
   removeTail(previous)
   return tail

@@ -129,7 +129,8 @@ export class User {
     const [{ id, names }, given] = [this.refresh(), this.#name]
     const { subject: known, name: current } = this.#owner
     const bound = given === undefined ? undefined : names.get(given)
-    const isNamed = [given, bound ?? (current === undefined ? null : (known ?? subject))]
+    const first = known ?? (this.isAway ? null : subject)
+    const isNamed = [given, bound ?? (current === undefined ? null : first)]
     const name = isNamed.includes(subject) ? given : undefined
     this.handle({ type: 'token', subject, name })
     this.#write(() => {
