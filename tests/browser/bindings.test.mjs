@@ -60,8 +60,8 @@ const shows = (text) => until(`document.querySelector('output')?.textContent ===
 const selections = (library) =>
   run(library === 'vue' && FRAMEWORKS.vue ? '[...new Set(app.selections)]' : 'app.selections')
 const isIn = (room) => until(`app.seen.at(-1)?.nodeRoom === '${room}'`)
-const openEditor = async (faults, timeout) => {
-  await run(`app.editor(${timeout})`)
+const openEditor = async (faults, timeout, storage) => {
+  await run(`app.editor(${timeout}, ${JSON.stringify(storage)})`)
   await isIn('a')
   await run("app.set({ note: 'of a' })")
   await run(`app.first = app.node; app.first.simulate(${JSON.stringify(faults)})`)
@@ -73,6 +73,17 @@ const editAndLeave = async (text, room) => {
   await isIn(room)
 }
 const firstCloses = () => until("app.first.status().phase === 'closed'")
+const giveUpEdit = async (library, storage) => {
+  await openEditor({ isolated: true }, 50, storage)
+  // A store's time limit is fixed, so its timer is shortened.
+  if (library === 'redux')
+    await run(
+      'app.timer = setTimeout.bind(window); void (setTimeout = (f, ms, ...rest) => app.timer(f, ms === 10000 ? 50 : ms, ...rest))',
+    )
+  await editAndLeave('edit', 'b')
+  await run('void (setTimeout = app.timer ?? setTimeout)')
+  await firstCloses()
+}
 const typeInTheMiddle = async () => {
   await run('app.node.simulate({ latency: 25 })')
   await page.fill('input', 'Dear ,')
@@ -173,19 +184,18 @@ const ROWS = {
     assert.deepEqual([await run("app.saved('a')"), await run('app.lost')], [['one', 'two'], []])
   },
   async 'an edit that the old node gives up is reported'(library) {
-    await openEditor({ isolated: true }, 50)
-    // A store's time limit is fixed, so its timer is shortened.
-    if (library === 'redux')
-      await run(
-        'app.timer = setTimeout.bind(window); void (setTimeout = (f, ms, ...rest) => app.timer(f, ms === 10000 ? 50 : ms, ...rest))',
-      )
-    await editAndLeave('edit', 'b')
-    await run('void (setTimeout = app.timer ?? setTimeout)')
-    await firstCloses()
+    await giveUpEdit(library, 'memory')
     assert.deepEqual(await run('app.lost'), ['edit'])
   },
+  async 'or, if it is stored, sent when its room is opened again'(library) {
+    await giveUpEdit(library)
+    await run("app.go('a')")
+    await isIn('a')
+    await run('app.node.ready.then(() => app.node.settled())')
+    assert.deepEqual([await run("app.saved('a')"), await run('app.lost')], [['edit'], []])
+  },
   async 'logout closes background nodes, and those that are left afterwards'() {
-    await openEditor({ isolated: true })
+    await openEditor({ isolated: true }, undefined, 'memory')
     await editAndLeave('one', 'b')
     await run(
       "app.node.simulate({ isolated: true }); import('/conflux-wasm/background.js').then(({ logout }) => logout())",

@@ -85,7 +85,7 @@ const tagged = (...ids) => ids.map((id) => ({ id, tags: [] }))
  * The page adds a card while its server is down. Returns it with `deploy(version)`, which starts
  * this build's server on the same data, and `next(version)`, which opens a page of this build.
  */
-export const stopServer = async (t, build, kind, offline) => {
+export const stopServer = async (t, build, kind, given) => {
   const [context, data] = [await openContext(t, browser), path.join(folderWith(), 'data')]
   const start = async ({ packageDir, relay }, version, port) => {
     const { createServer } = await import(pathToFileURL(path.join(packageDir, 'server.js')).href)
@@ -103,7 +103,7 @@ export const stopServer = async (t, build, kind, offline) => {
   }
   const first = await start(build, 1)
   const [site, { port }] = [siteOf(first.web), first.web.address()]
-  const options = { room: 'board', offline }
+  const options = { room: 'board', ...given }
   const old = await open(context, site, build, kind, 1, options)
   await old.evaluate(`add('before'); ${SETTLED}`)
   await first.server.close()
@@ -129,14 +129,14 @@ const restartServer = async (...args) => {
 /** Tests a deployment that has a new `version` of the app. */
 export const testNewVersion = (build) => {
   for (const kind of ['document', 'reducer']) {
-    it(`a page gets OUTDATED for a ${kind} without \`offline\``, async (t) => {
-      const { old } = await restartServer(t, build, kind, false)
+    it(`a page gets OUTDATED for a ${kind} that stores nothing`, async (t) => {
+      const { old } = await restartServer(t, build, kind, { storage: 'memory' })
       await old.waitForFunction('rejected.length > 0')
       assert.deepEqual(await old.evaluate('rejected'), ['OUTDATED'])
     })
 
     it(`a page leaves the offline work of a ${kind} to the next page`, async (t) => {
-      const { old, server, next } = await restartServer(t, build, kind, true)
+      const { old, server, next } = await restartServer(t, build, kind, { offline: true })
       assert.deepEqual(await old.evaluate('leave().then(() => rejected)'), [])
       await closePage(old)
       const page = await next(2)

@@ -216,6 +216,8 @@ const addThroughFaults = async (t, [code, node, add, shown]) => {
 for (const [name, recipe] of Object.entries(RECIPES)) {
   it(`${name}: keeps what was done offline or before a reload, and drops only what was rejected`, async (t) => {
     const { own, allShow } = await addThroughFaults(t, recipe)
+    // A recipe without a handler reports the rejection as an uncaught error.
+    await own.evaluate("void (onerror = (...all) => all[4]?.code === 'TOO_LARGE')")
     await own.evaluate(
       "new Promise((resolve) => { app.node.on('rejected', () => resolve()); app.add('x'.repeat(2 ** 21)) })",
     )

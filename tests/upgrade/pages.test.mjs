@@ -11,7 +11,7 @@ const read = (page) => page.evaluate('node.read().then(() => [cards(), rejected]
 describe('with the same version of the app', () => {
   for (const kind of ['document', 'reducer']) {
     it(`the page of a ${kind} keeps working, beside a new one`, async (t) => {
-      const { old, deploy, next } = await stopServer(t, previous, kind, false)
+      const { old, deploy, next } = await stopServer(t, previous, kind, {})
       const server = await deploy(1)
       await old.evaluate(SETTLED)
       const page = await next(1)
@@ -25,7 +25,7 @@ describe('with the same version of the app', () => {
     })
 
     it(`the stored work of a ${kind} is sent after a reload`, async (t) => {
-      const { old, deploy, next } = await stopServer(t, previous, kind, true)
+      const { old, deploy, next } = await stopServer(t, previous, kind, { offline: true })
       await old.evaluate("node[Symbol.for('conflux.context')].journals.stored()")
       await closePage(old)
       const server = await deploy(1)

@@ -103,8 +103,9 @@ const withoutComponent = async ({ user }) => {
   const page = await user('WithSignals')
   const run = (code) => page.evaluate(`(async () => { ${code} })()`)
   const first = await run(`
+    // The room has no such value, so it rejects the edit.
     const first = { index: 0, state: { likes: 7 } }
-    const likes = sharedSignal(withFirstView(openRoom('c'), first), 'likes')
+    const likes = sharedSignal(withFirstView(openRoom('c', () => {}), first), 'likes')
     return [likes(), likes.update((n) => n + 1), likes()]`)
   assert.deepEqual(first, [7, undefined, 8])
 

@@ -96,12 +96,12 @@ globalThis.reset = async (library, id) => {
       app.served = target.querySelector('a')
       components.link(target, { node: withFirstView(track(node), { state, index: 1 }) })
     },
-    editor(timeout) {
+    editor(timeout, storage) {
       const store = library === 'redux' && enhanced({ autoConnect: false })
       const open = (room) => {
         const node = store
-          ? store.connect({ channel: channel(room) })
-          : conflux({ ...model, channel: channel(room) })
+          ? store.connect({ channel: channel(room), storage })
+          : conflux({ ...model, channel: channel(room), storage })
         // A store reports its own rejections.
         if (!store) node.on('rejected', ({ args }) => app.lost.push(args[0].text))
         return track(node, room)

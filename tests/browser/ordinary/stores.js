@@ -34,7 +34,8 @@ export const stores = {
   document(options, text) {
     const rules = { text: { kind: 'text' }, copy: { kind: 'text' }, 'cell.text': { kind: 'text' } }
     const validate = (_, __, ___, next) => !next.text.endsWith('#')
-    const opened = openDocument({ merge: rules, validate, ...options }, { text, copy: 'Other' })
+    const all = { merge: rules, validate, onRejected() {}, ...options }
+    const opened = openDocument(all, { text, copy: 'Other' })
     const { board } = opened
     return {
       ...opened,
