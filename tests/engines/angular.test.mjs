@@ -1,15 +1,13 @@
 // The package in Angular's own build and dev server, as docs/bundlers.md and docs/angular.md say.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { once } from 'node:events'
 import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
-import net from 'node:net'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { testAngular } from '../browser/angular/cases.mjs'
 import { serve } from '../browser/static.mjs'
 import { eventually, launch, openContext, openPage } from '../browser/support.mjs'
-import { packageDir, snippets } from '../node/support.mjs'
+import { freePort, packageDir, snippets } from '../node/support.mjs'
 import { answers, block } from '../relay/app-server.mjs'
 import { folderWith, start } from '../relay/support.mjs'
 
@@ -49,14 +47,6 @@ const configure = (options) => {
   // The dev server prebundles packages only with its cache, which is off in CI by default.
   const cli = { cache: { environment: 'all' } }
   return writeFile(inside('angular.json'), JSON.stringify({ version: 1, cli, projects: { notes } }))
-}
-
-const freePort = async () => {
-  const server = net.createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address()
-  await once(server.close(), 'close')
-  return port
 }
 
 /** Writes the guide's files, starts its server with empty rooms, and returns the server's origin. */

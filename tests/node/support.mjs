@@ -118,18 +118,31 @@ export const useNodeEnv = (t, NODE_ENV) => {
 
 export const closeAll = (nodes) => Promise.all(nodes.map((node) => node.close()))
 
-/** Returns a port on which nobody listens. It is none of those that systems give to outgoing connections. */
-export const freePort = async () => {
-  // Browsers and `fetch` refuse port 10080.
-  const port = 10_100 + Math.floor(Math.random() * 13_900)
+/** Resolves with a server that does not keep the process alive, or with nothing if the port is in use. */
+const occupy = (port) => {
   const server = net.createServer().listen(port, '127.0.0.1')
-  try {
-    await once(server, 'listening')
-  } catch {
-    return freePort()
+  return once(server, 'listening').then(
+    () => server.unref(),
+    () => undefined,
+  )
+}
+
+const ownPorts = []
+
+/**
+ * Returns a port on which nobody listens, and which no other call returns while this process runs:
+ * a process owns a block of 100 ports by listening on the first. The blocks lie above 10080, which
+ * browsers and `fetch` refuse, and below the ports that systems give to outgoing connections.
+ */
+export const freePort = async () => {
+  while (ownPorts.length === 0) {
+    const first = 10_100 + 100 * Math.floor(Math.random() * 139)
+    if (await occupy(first)) for (let i = 1; i < 100; i++) ownPorts.push(first + i)
   }
-  server.close()
-  await once(server, 'close')
+  const port = ownPorts.shift()
+  const server = await occupy(port)
+  if (!server) return freePort()
+  await once(server.ref().close(), 'close')
   return port
 }
 
