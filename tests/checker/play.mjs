@@ -9,14 +9,6 @@ import { shareBrowser } from './turns.mjs'
 const LONGEST_STEP = 60_000
 let rooms = 0
 
-const inTime = (promise) => {
-  let timer
-  const late = new Promise((_, reject) => {
-    timer = setTimeout(reject, LONGEST_STEP, new Error('a step has not ended within a minute'))
-  })
-  return Promise.race([promise, late]).finally(() => clearTimeout(timer))
-}
-
 /**
  * `openDevice({ name, room, url })` resolves with a user's device, which has `close` and
  * `open(releases, report)`. That resolves with a page: the functions of user.mjs, `mayClose`, and in
@@ -32,6 +24,16 @@ export const play = async ({ server, openDevice, users: names = USERS }, source)
   const users = new Map()
   const cleanups = []
   const reader = createReader(server, room, (event) => run.events.push(event))
+
+  /** The step that has begun last, also one of those that end a run. */
+  let current
+  const inTime = (promise) => {
+    let timer
+    const late = new Promise((resolve) => (timer = setTimeout(resolve, LONGEST_STEP))).then(() => {
+      throw new Error(`a step has not ended within a minute: ${JSON.stringify(current)}`)
+    })
+    return Promise.race([promise, late]).finally(() => clearTimeout(timer))
+  }
 
   /** Opens the latest version of the app. */
   const open = async ({ name, device, tabs, shared }, tab) => {
@@ -104,6 +106,7 @@ export const play = async ({ server, openDevice, users: names = USERS }, source)
   }
 
   const take = async (step) => {
+    current = step
     const [user, tab] = [users.get(step.user), step.tab ?? 1]
     if (step.do === 'visit') await join(step.user, step)
     // Shrinking may have left out this user's visit.

@@ -31,7 +31,9 @@ export const shareBrowser = async (user, { server, room, events }) => {
     },
     async logout({ tab = 1, first }) {
       if (!tabs.get(tab)) return
-      if (first === 'session') await setSession(NOBODY)
+      // To a window that has not seen this session yet, its token after `logout()` is the next login.
+      const isSeen = (await inAllTabs((page) => page.account())).every((it) => it === session)
+      if (first === 'session' || !isSeen) await setSession(NOBODY)
       await tabs.get(tab).logout()
       await inAllTabs((page) => page.loggedOut())
       await inAllTabs((page) => page.asked())

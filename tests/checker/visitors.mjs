@@ -14,8 +14,14 @@ const marksOf = (state) => placesOf(state).map(([mark]) => mark)
 export const watchVisitor = (board, app, report) => {
   const [everShown, everSaved, expected] = [new Set(), new Set(), new Set()]
   let before
+  const checkCount = () => {
+    const { pending, connected, access } = board.status()
+    const [work, saved] = [board.get(), board.getState()].map((it) => format(app.read(it)))
+    if (pending === 0 && !connected && access !== 'denied' && work !== saved)
+      report({ is: 'uncounted', work })
+  }
   board.subscribe(() => {
-    const { hasState, access, pending, outdated } = board.status()
+    const { hasState, access, outdated } = board.status()
     // A user without access must lose the view.
     if (!hasState && (!before || access === 'denied')) return void (before = everShown.clear())
     const [state, saved] = [board.get(), board.getState()].map(app.read)
@@ -28,8 +34,9 @@ export const watchVisitor = (board, app, report) => {
     const event = { is: 'shown', lost, regained, before, state }
     // An undo and a form's save are reported after they are shown.
     if (lost.length + regained.length > 0) queueMicrotask(() => report(event))
-    if (pending === 0 && !board.status().connected && access !== 'denied')
-      if (format(state) !== format(saved)) report({ is: 'uncounted', work: format(state) })
+    // An outdated page rejects an edit at once: the count falls, and the rollback follows in that task.
+    if (outdated) setTimeout(checkCount)
+    else checkCount()
     for (const mark of now) everShown.add(mark)
     for (const mark of marksOf(saved)) everSaved.add(mark)
     before = state
