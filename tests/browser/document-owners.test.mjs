@@ -119,7 +119,8 @@ it('a rejection without a handler is an uncaught error', async (t) => {
   const { open } = await setUp(t)
   const page = await open('?unhandled')
   const reported = await page.evaluate(`new Promise((resolve) => {
-    addEventListener('error', (event) => resolve((event.preventDefault(), event.error.code)))
+    // It captures, so that it precedes the listener with which WebKit's driver records errors.
+    addEventListener('error', (event) => resolve((event.preventDefault(), event.error.code)), true)
     board.set('title', NaN)
   })`)
   assert.equal(reported, 'NOT_JSON')

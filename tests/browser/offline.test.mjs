@@ -326,7 +326,7 @@ describe('performs that outlive their page', () => {
     const left = await page.evaluate(async () => {
       const { add } = IDBObjectStore.prototype
       let isStored = false
-      // Storage takes the perform, and not that it may have been sent.
+      // Storage takes the perform, and not its outcome.
       IDBObjectStore.prototype.add = function (...record) {
         const isQueue = this.transaction.db.name.startsWith('conflux:queue:')
         if (isQueue && isStored) throw new DOMException('full', 'QuotaExceededError')
@@ -336,6 +336,9 @@ describe('performs that outlive their page', () => {
       const told = new Promise((resolve) => globalThis.node.on('error', resolve))
       await globalThis.node.ready
       await globalThis.node.perform('append', ['a'])
+      await told
+      // Nothing more is sent until the log is deleted.
+      await globalThis.node.perform('append', ['b'])
       const { name } = (await indexedDB.databases()).find(({ name }) =>
         name.startsWith('conflux:queue:'),
       )
