@@ -40,9 +40,12 @@ export function* savedAndDropped({ commits, events }) {
   }
 }
 
+/** A dismissed entry has a code too, and may come from another tab. */
+const rejectionsIn = (events) => events.filter(({ is }) => is === 'rejected')
+
 /** In a browser, the next page sends what was pending. Only later work can get `OUTDATED`. */
 export function* storedAndDropped({ events }) {
-  for (const { user, tab, code, parts } of events) {
+  for (const { user, tab, code, parts } of rejectionsIn(events)) {
     const work = events.filter((it) => it.user === user && it.tab === tab && it.step)
     if (code === 'OUTDATED' && work.every(({ isStored }) => isStored))
       yield `${user} got OUTDATED for stored work, with ${JSON.stringify(parts)}`
@@ -51,7 +54,7 @@ export function* storedAndDropped({ events }) {
 
 /** A user in a browser has got an edit back because it could not be converted. */
 export function* unconverted({ events }) {
-  for (const { user, code, message, parts } of events)
+  for (const { user, code, message, parts } of rejectionsIn(events))
     if (code === 'MIGRATION_FAILED' && events.some((it) => it.user === user && it.isStored))
       yield `${user} got back ${JSON.stringify(parts)}: ${message}`
 }
