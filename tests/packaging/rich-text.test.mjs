@@ -155,9 +155,12 @@ it('typing from before the engine has loaded is saved, also if the editor has cl
 it('`set` cannot change a description', async (t) => {
   const { ann, bob } = await start(t)
   const before = await stored(ann)
-  await ann.evaluate("board.set('descriptions', {})")
+  const reported = await ann.evaluate(`new Promise((resolve) => {
+    addEventListener('error', (event) => resolve((event.preventDefault(), event.message)), true)
+    board.set('descriptions', {})
+  })`)
   assert.deepEqual(await stored(ann), before)
-  assert.match(ann.warnings.join(), /only a method can change `descriptions`/)
+  assert.match(reported, /only a method can change `descriptions`/)
   await write(ann, '!')
   await shows([ann, bob], 'middle!')
 })
