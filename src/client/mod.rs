@@ -13,6 +13,7 @@
 //! are called before its perform resolves.
 
 mod dependent;
+mod hung_method;
 mod journal;
 mod latest;
 mod opening;
@@ -23,7 +24,6 @@ mod queue;
 mod recovery;
 mod requests;
 mod session;
-mod suspicion;
 mod types;
 mod upload;
 
@@ -39,7 +39,9 @@ use self::session::{Phase, Session};
 pub use self::types::{DEPENDENT, Key, Outcome, Perform, Settled};
 use crate::raft::{Index, NodeId, Position, Term, Time};
 use crate::sorted::SortedMap;
-use crate::store::{Config, Failure, Seq, SessionId, SessionRef, Standing, session_nonce};
+use crate::store::{
+    CallName, Config, Failure, Readiness, Seq, SessionId, SessionRef, session_nonce,
+};
 
 /// The longest name of a method, in bytes. It is limited because every chunk of large arguments
 /// carries the name.
@@ -108,10 +110,10 @@ pub struct Client {
     /// See [`Client::set_leaving`].
     is_leaving: bool,
     settled: Vec<Settled>,
-    /// Outcomes from a session that was closed while the standing did not allow settling.
+    /// Outcomes from a session that was closed while the readiness did not allow settling.
     held: Vec<Settled>,
     config: Config,
-    standing: Standing,
+    readiness: Readiness,
     /// Why new performs and reads are refused for good: the host has ended.
     ended: Option<Failure>,
     /// Why new performs are refused, if they are and reads are not.
@@ -161,7 +163,7 @@ impl Client {
             settled: Vec::new(),
             held: Vec::new(),
             config,
-            standing: Standing::Settles,
+            readiness: Readiness::Settles,
             ended: None,
             forbidden: None,
             is_current: false,
@@ -237,7 +239,7 @@ impl Client {
 
     /// Whether the leader has something to do for this client.
     pub(crate) fn needs_leader(&self) -> bool {
-        self.waiting() > 0 && self.standing != Standing::Paused
+        self.waiting() > 0 && self.readiness != Readiness::Paused
     }
 
     /// The optimistic performs that nobody has judged yet. `first` returns a session's first perform
@@ -284,7 +286,7 @@ impl Client {
     fn has_work(&self) -> bool {
         let sends = self.sender().is_some_and(|at| self.sessions[at].has_work());
         self.leader.is_some()
-            && self.standing != Standing::Paused
+            && self.readiness != Readiness::Paused
             && (sends || !self.reads.is_empty())
     }
 }
@@ -303,9 +305,9 @@ impl Client {
 
     /// Why new performs and reads are refused, if they are.
     fn refusal(&self) -> Option<&Failure> {
-        self.ended.as_ref().or(match &self.standing {
-            Standing::Outdated(failure) | Standing::Refuses(failure) => Some(failure),
-            Standing::Settles | Standing::Held | Standing::Paused => None,
+        self.ended.as_ref().or(match &self.readiness {
+            Readiness::Outdated(failure) | Readiness::Refuses(failure) => Some(failure),
+            Readiness::Settles | Readiness::Held | Readiness::Paused => None,
         })
     }
 
@@ -319,7 +321,7 @@ impl Client {
             let message = format!("a method name must be at most {MAX_NAME} bytes, got {name}");
             return Err(Failure::new("TOO_LARGE", message));
         }
-        self.config.check_size(format_args!("the arguments of `{}` are", perform.method), size)?;
+        self.config.check_size(format_args!("{} sends", CallName(&perform.method)), size)?;
         let bytes = self.pending_bytes() - freed;
         if bytes > 0 && bytes + size > self.config.max_pending_bytes {
             let message =
@@ -411,7 +413,8 @@ impl Client {
                 session.queue.iter_mut().for_each(|queue| queue.rewrite(seq));
                 let Perform { ticket, ref method, timeout, .. } = pending.perform;
                 let message = format!(
-                    "`{method}` was not settled within {} ms; it may still take effect",
+                    "{} was not settled within {} ms; it may still take effect",
+                    CallName(method),
                     timeout.unwrap_or_default()
                 );
                 let outcome = Outcome::Failed(Failure::new("TIMEOUT", message));

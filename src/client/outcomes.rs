@@ -2,30 +2,30 @@
 
 use rand::Rng;
 
+use super::hung_method::Suspicion;
 use super::performs::Performs;
 use super::recovery::taken_over;
 use super::session::{Phase, Session};
-use super::suspicion::Suspicion;
 use super::{Client, Outcome, PendingRead, Reader, Settled};
 use crate::raft::{Index, Position, Term};
-use crate::store::{Command, Failure, Recorded, Seq, Sessions, Standing, Verdict, session_nonce};
+use crate::store::{Command, Failure, Readiness, Recorded, Seq, Sessions, Verdict, session_nonce};
 
 impl Client {
     /// Whether anything is settled may have changed.
-    pub(crate) fn stand(&mut self, standing: Standing) {
-        if self.standing == standing {
+    pub(crate) fn set_readiness(&mut self, readiness: Readiness) {
+        if self.readiness == readiness {
             return;
         }
-        let before = std::mem::replace(&mut self.standing, standing);
-        if (before == Standing::Paused) != (self.standing == Standing::Paused) {
+        let before = std::mem::replace(&mut self.readiness, readiness);
+        if (before == Readiness::Paused) != (self.readiness == Readiness::Paused) {
             self.retry_at = 0;
         }
-        if !matches!(self.standing, Standing::Held | Standing::Paused) {
+        if !matches!(self.readiness, Readiness::Held | Readiness::Paused) {
             self.settled.append(&mut self.held);
         }
-        match self.standing.clone() {
+        match self.readiness.clone() {
             // What is stored waits for the next page, whose code is newer.
-            Standing::Outdated(failure) if self.own().queue.is_some() => {
+            Readiness::Outdated(failure) if self.own().queue.is_some() => {
                 let (clock, version) = (self.clock(self.now), self.config.version);
                 self.last_record = self.own_mut().take_record(clock, version);
                 let tickets = self.numbered().map(|(_, ticket)| ticket + 1);
@@ -36,9 +36,9 @@ impl Client {
                 *self.own_mut() =
                     Session::new(journal, session_nonce(nonce, false), Performs::new());
             }
-            Standing::Outdated(failure) => self.withdraw(&failure),
-            Standing::Refuses(failure) => self.fail_all(&failure),
-            Standing::Settles | Standing::Held | Standing::Paused => {}
+            Readiness::Outdated(failure) => self.withdraw(&failure),
+            Readiness::Refuses(failure) => self.fail_all(&failure),
+            Readiness::Settles | Readiness::Held | Readiness::Paused => {}
         }
     }
 
@@ -72,7 +72,7 @@ impl Client {
     /// The node stops, so this client has no leader for now. What the node refused, the next one may
     /// accept.
     pub fn leave_node(&mut self) {
-        self.stand(Standing::Settles);
+        self.set_readiness(Readiness::Settles);
         self.sessions.iter_mut().for_each(|session| session.suspicion = Suspicion::default());
         (self.leader, self.last_leader, self.send_read) = (None, None, 0);
         if std::mem::take(&mut self.is_current) {
@@ -128,7 +128,7 @@ impl Client {
     fn handle_session_closed(&mut self, at: usize, applied: Index) {
         let settled = self.settled.len();
         self.settle_due(applied);
-        if matches!(self.standing, Standing::Held | Standing::Paused) {
+        if matches!(self.readiness, Readiness::Held | Readiness::Paused) {
             // They have run, so they must not be performed again.
             self.held.extend(self.settled.drain(settled..));
         }
@@ -250,7 +250,7 @@ impl Client {
 
     /// Settles the performs and reads whose outcome is known and applied here, unless everything waits.
     pub(crate) fn settle_applied(&mut self, applied: Index) {
-        if !matches!(self.standing, Standing::Held | Standing::Paused) {
+        if !matches!(self.readiness, Readiness::Held | Readiness::Paused) {
             self.settle_due(applied);
         }
     }
@@ -304,7 +304,7 @@ mod tests {
         let (method, args) = ("add".into(), "[]".into());
         client.perform(0, Perform { ticket: 7, method, args, timeout: None, optimistic: false });
         let outdated = Failure::new("OUTDATED", "reload");
-        client.stand(Standing::Outdated(outdated.clone()));
+        client.set_readiness(Readiness::Outdated(outdated.clone()));
         client.leave_node();
         client.decide(0, 1, applied_here(1), outcome_of(Recorded::Verdict(Verdict::Skipped)));
         client.settle_applied(1);
@@ -317,7 +317,7 @@ mod tests {
         client.keep();
         let (method, args) = ("add".into(), "[]".into());
         client.perform(0, Perform { ticket: 7, method, args, timeout: None, optimistic: false });
-        client.stand(Standing::Outdated(Failure::new("OUTDATED", "reload")));
+        client.set_readiness(Readiness::Outdated(Failure::new("OUTDATED", "reload")));
         let record = client.take_record().expect("a record");
         let journal = Journal::read(&record.bytes, &[]).expect("a journal");
         assert_eq!((journal.performs().count(), client.take_record()), (1, None));

@@ -1,7 +1,7 @@
 //! Optimistic performs: what the user's pending performs will probably lead to, shown before anybody has
 //! judged them.
 //!
-//! Their methods run here, on the state behind the log, and each action is reduced on top. When the log
+//! Their methods run here, on the state after the log, and each action is reduced on top. When the log
 //! gets another entry first, they run again on the new state. Nothing of this is sent, stored or settled:
 //! a preview that was wrong just disappears.
 //!
@@ -44,10 +44,10 @@ impl<'a> Unjudged<'a> {
     }
 }
 
-/// The state behind the log and the pending performs. See the [module](self).
+/// The state after the log and the pending performs. See the [module](self).
 #[derive(Debug)]
 pub struct Preview<S> {
-    /// The state behind the log.
+    /// The state after the log.
     log: S,
     /// The performs that have run on it, in order.
     ran: VecDeque<Ran<S>>,
@@ -92,7 +92,7 @@ impl<S: Clone + PartialEq> Preview<S> {
         self.ran.iter().filter_map(|ran| Some((ran.identity, ran.action.as_ref()?)))
     }
 
-    /// `log` is the state behind the log, and these performs are pending. Returns those that have to run
+    /// `log` is the state after the log, and these performs are pending. Returns those that have to run
     /// on [`Self::state`], in this order, each with its nonce and number.
     #[must_use]
     pub fn update(&mut self, log: &S, pending: &Unjudged<'_>) -> Vec<((u64, Seq), Perform)> {

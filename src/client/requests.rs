@@ -6,7 +6,7 @@ use super::upload::{Cursor, Limits};
 use super::{Client, Outcome};
 use crate::order::Order;
 use crate::raft::{BULK_BYTES, Index, Log, NodeId, Position, Time};
-use crate::store::{self, Body, Failure, Message, Recorded, Seq, Sessions, Standing};
+use crate::store::{self, Body, CallName, Failure, Message, Readiness, Recorded, Seq, Sessions};
 
 /// How many performs may be sent and without an outcome. The leader keeps a result for each.
 const MAX_UNDECIDED: u64 = 4096;
@@ -76,8 +76,8 @@ impl Client {
         let Some(pending) = performs.get_mut(seq).filter(|it| !it.timed_out) else { return };
         pending.timed_out = true;
         let message = format!(
-            "{lost} leaders in a row stopped responding during `{}`: it may have taken effect",
-            pending.perform.method
+            "{lost} leaders in a row stopped responding during {}: it may have taken effect",
+            CallName(&pending.perform.method)
         );
         let ticket = pending.perform.ticket;
         self.settle(ticket, Outcome::Failed(Failure::new("OUTCOME_UNKNOWN", message)));
@@ -167,7 +167,7 @@ impl Client {
         check: Index,
     ) -> Option<(NodeId, Message)> {
         // A client that has stopped has failed its performs, whose outcomes the next page may need.
-        let is_working = self.standing == Standing::Settles && self.ended.is_none();
+        let is_working = self.readiness == Readiness::Settles && self.ended.is_none();
         if !is_working {
             return None;
         }

@@ -4,10 +4,10 @@
 //! whoever sends it and however often. **Only the client that created a session assigns numbers in
 //! it, and a number never changes.**
 
+use super::hung_method::Suspicion;
 use super::journal::{Change, JournalId, Queued, next_nonce};
 use super::performs::Performs;
 use super::queue::{Queue, Record};
-use super::suspicion::Suspicion;
 use super::types::Perform;
 use super::upload::Upload;
 use crate::encode::encode;

@@ -3,14 +3,14 @@
 use super::{Below, Node, Output, Packet};
 use crate::client::Client;
 use crate::raft::{self, NodeId, Raft, Time};
-use crate::store::{Call, Standing, Step};
+use crate::store::{Call, Readiness, Step};
 
 impl<S: Clone + PartialEq> Node<S> {
     /// Tells the client who leads, and how the state here stands to what it waits for.
     pub(super) fn brief(&self, client: &mut Client) {
         if let Some(below) = &self.below {
             client.meet_leader(below.order());
-            client.stand(self.store.standing());
+            client.set_readiness(self.store.readiness());
         }
     }
 
@@ -33,7 +33,7 @@ impl<S: Clone + PartialEq> Node<S> {
             return step;
         }
         if let Some(client) = client {
-            client.stand(self.store.standing());
+            client.set_readiness(self.store.readiness());
             client.settle_applied(self.store.applied());
             if (client.is_current() || order.is_cut_off())
                 && let Some(call) = self.store.tell()
@@ -99,7 +99,7 @@ impl<S: Clone + PartialEq> Node<S> {
             Step::Applied(at, command) => {
                 let (mut is_current, mut ticket) = (false, None);
                 if let Some(client) = client {
-                    client.stand(self.store.standing());
+                    client.set_readiness(self.store.readiness());
                     ticket = client.handle_applied(at.index, &command, self.store.sessions());
                     is_current = client.is_current();
                 }
@@ -112,11 +112,11 @@ impl<S: Clone + PartialEq> Node<S> {
             }
             Step::Replaced(last) => {
                 if let Some(client) = client {
-                    let standing = self.store.standing();
-                    if matches!(standing, Standing::Outdated(_)) {
+                    let readiness = self.store.readiness();
+                    if matches!(readiness, Readiness::Outdated(_)) {
                         client.settle_migrated(self.store.sessions(), last);
                     }
-                    client.stand(standing);
+                    client.set_readiness(readiness);
                     client.handle_replaced(self.store.sessions(), last);
                 }
             }

@@ -5,7 +5,7 @@
 //! [`super::Command::Check`]. When a node applies the entry, it computes a hash of its own state and
 //! sessions and sends it to the leader. The leader counts the hashes of the voters and appends the
 //! one that a majority has ([`super::Command::Checked`]). A node that has another hash has
-//! *diverged*: it hands leadership over and asks the leader for a good state ([`super::mend`]).
+//! *diverged*: it hands leadership over and asks the leader for a good state ([`super::repair`]).
 //! Term, vote, log and commit index are not touched: they are right, and other nodes count on them.
 //!
 //! Each node keeps its state of a check until the right hash is known. Snapshots are made of these
@@ -87,7 +87,7 @@ pub(super) struct OwnState {
     pub(super) log_bytes: usize,
 }
 
-/// What a node needs to store its state after a pause ([`super::rest`]).
+/// What a node needs to store its state after a pause ([`super::idle_snapshot`]).
 #[derive(Debug, Default)]
 pub(super) struct Rest {
     /// When the last action was applied.

@@ -4,6 +4,19 @@ use serde::{Deserialize, Serialize};
 
 use crate::raft::{Blob, Index, NodeId, Position};
 
+/// How a message names a perform of this method. An app never calls `dispatch`, which carries its edits.
+#[derive(Debug)]
+pub struct CallName<'a>(pub &'a str);
+
+impl std::fmt::Display for CallName<'_> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self.0 {
+            "dispatch" => f.write_str("a change"),
+            method => write!(f, "`{method}`"),
+        }
+    }
+}
+
 /// Why a perform was rejected: a stable code and a sentence for people.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{message}")]

@@ -56,13 +56,13 @@
 //! - `trailer`: what follows an action in its entry, such as its author
 //! - `check`, `divergence`: find out whether the nodes' states differ, and make snapshots of states
 //!   that do not
-//! - `rest`: stores the state when actions pause
+//! - `idle_snapshot`: stores the state when actions pause
 //! - `recovery`, `notice`: reports a replay that may have changed the state
 //! - `rerun`: finds out why a page's state differs
-//! - `fetch`, `mend`: replace a wrong state by another node's
+//! - `fetch`, `repair`: replace a wrong state by another node's
 //! - `release`, `upgrade`: nodes whose code is newer or older than the state
 //! - `replay`, `display`: migrates without a node of the old version, for everyone or only for display
-//! - `standing`: whether anything can be settled with the state
+//! - `readiness`: whether anything can be settled with the state
 //! - `replica`: the state behind each entry
 //! - `sessions`: the replicated table of sessions, and the commands in the log
 //! - `snapshot`: the bytes of a snapshot
@@ -76,25 +76,25 @@ mod display;
 mod divergence;
 mod fetch;
 mod follow;
+mod idle_snapshot;
 mod judge;
 mod leader;
 mod machine;
-mod mend;
 mod message;
 mod notice;
 mod openings;
 mod propose;
 mod reader;
+mod readiness;
 mod receive;
 mod recovery;
 mod release;
+mod repair;
 mod replay;
 mod replica;
 mod rerun;
-mod rest;
 mod sessions;
 mod snapshot;
-mod standing;
 mod trailer;
 mod upgrade;
 
@@ -104,10 +104,11 @@ use self::fetch::{Fetch, Giving, Purpose};
 use self::judge::Job;
 pub(crate) use self::judge::LONGEST_ABSENCE;
 use self::leader::{Leader, Staged};
-pub use self::machine::{Call, Committed, Failure, Machine, Performer, Return, User};
+pub use self::machine::{Call, CallName, Committed, Failure, Machine, Performer, Return, User};
 pub use self::message::{Body, Hash, Message, Request};
 pub use self::notice::{Doubt, Notice};
 pub use self::reader::{LastState, Reader};
+pub use self::readiness::Readiness;
 use self::release::Releases;
 use self::replica::{Meta, Replica, TailEntry};
 pub use self::sessions::{
@@ -115,7 +116,6 @@ pub use self::sessions::{
     session_nonce,
 };
 pub use self::snapshot::encode_snapshot;
-pub use self::standing::Standing;
 pub use self::trailer::Trailer;
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;

@@ -2,7 +2,7 @@
 
 use super::judge::{Job, Task};
 use super::leader::{Leader, Staged};
-use super::machine::{Call, Failure, Performer, User};
+use super::machine::{Call, CallName, Failure, Performer, User};
 use super::message::{Body, Message, Request};
 use super::notice::{Doubt, Notice};
 use super::release::Relation;
@@ -266,7 +266,8 @@ impl<S: Clone + PartialEq> Store<S> {
         let Some(command) = self.command_for(&job, action) else { return Step::Idle };
         let encoded = encode(&command);
         let size = self.staged_bytes_with(order, &job, encoded.clone());
-        let what = format_args!("the action of `{}` is", job.method());
+        let name = CallName(job.method());
+        let what = format_args!("{name} would store");
         let refusal = if let Err(failure) = self.config.check_size(what, length) {
             failure
         } else if !order.has_room(size) {

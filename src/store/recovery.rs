@@ -1,4 +1,4 @@
-//! After a stop without a saved state ([`super::rest`]), the next build has to replay actions, and may
+//! After a stop without a saved state ([`super::idle_snapshot`]), the next build has to replay actions, and may
 //! compute other results than they had. The leader reports that. In a room it then waits until the
 //! relay has copied the old snapshot and log, from which the earlier build can still get its state.
 

@@ -6,7 +6,7 @@
 //! stands still.
 //!
 //! - A node with *newer* code offers the leader to lead. Once it leads, nobody judges, so the state
-//!   stands still. It fetches the state from a node of the old version ([`super::mend`]), runs the
+//!   stands still. It fetches the state from a node of the old version ([`super::repair`]), runs the
 //!   user's `migrate` once, and appends the result ([`super::Command::Upgrade`]); every node of its
 //!   version loads that. If no node of the old version answers, it finds the last state in its snapshot
 //!   or its log, and reduces the actions behind that itself ([`super::replay`]). If that fails on an

@@ -5,11 +5,11 @@ use super::fetch::{Fetch, Purpose};
 use super::machine::{Call, Failure};
 use super::message::{Body, Message};
 use super::notice::Doubt;
+use super::readiness::Readiness;
 use super::release::Relation;
 use super::replica::Meta;
 use super::sessions::Command;
 use super::snapshot::decode_snapshot;
-use super::standing::Standing;
 use super::{CARETAKER, Fault, OngoingCall, Step, Store, UNKNOWN, encode};
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
@@ -34,22 +34,22 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 
     /// How this node's state stands to what its user asks for.
-    pub fn standing(&self) -> Standing {
+    pub fn readiness(&self) -> Readiness {
         match (&self.checks.health, self.relation()) {
-            (Health::Stopped(failure), _) => Standing::Refuses(failure.clone()),
+            (Health::Stopped(failure), _) => Readiness::Refuses(failure.clone()),
             // What its user asks for is in the log, and the state is of no interest.
-            _ if self.config.version == CARETAKER => Standing::Settles,
+            _ if self.config.version == CARETAKER => Readiness::Settles,
             (_, Relation::Outdated) if !self.judges_outdated() => {
-                Standing::Outdated(self.outdated())
+                Readiness::Outdated(self.outdated())
             }
             (_, Relation::Ahead) => match &self.releases.failed {
-                Some(failure) => Standing::Refuses(failure.clone()),
-                None => Standing::Paused,
+                Some(failure) => Readiness::Refuses(failure.clone()),
+                None => Readiness::Paused,
             },
             // It applies nothing, so it would send its performs to a newer version's leader.
-            (Health::Diverged, _) if self.may_become_outdated() => Standing::Paused,
-            (Health::Suspect(_) | Health::Diverged, _) => Standing::Held,
-            (Health::Sound, _) => Standing::Settles,
+            (Health::Diverged, _) if self.may_become_outdated() => Readiness::Paused,
+            (Health::Suspect(_) | Health::Diverged, _) => Readiness::Held,
+            (Health::Sound, _) => Readiness::Settles,
         }
     }
 

@@ -1,10 +1,10 @@
-//! Whether what the user asks for can be settled with the state of a node.
+//! Whether a node's state may be used to settle performs and reads.
 
 use super::machine::Failure;
 
-/// How a node's state stands to what its user asks for.
+/// Whether a node's state is ready to settle its user's requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum Readiness {
     /// Everything is settled as soon as its outcome is known.
     Settles,
     /// Nothing is settled for now, because the state may be wrong.

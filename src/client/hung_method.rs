@@ -19,7 +19,7 @@ const MAX_LOST: usize = 8;
 /// For how long the silent ones may still answer, as a multiple of the time in which a leader answers.
 const GRACE: Time = 64;
 
-/// What speaks against the first perform without an outcome.
+/// The evidence that the first perform without an outcome hangs its leader.
 #[derive(Debug, Default)]
 pub(super) struct Suspicion {
     /// This leader takes performs: it has said so.
