@@ -10,7 +10,7 @@ import { DEFAULT_PATH, routeOf } from './gateway.js'
 /** @import { Middleware, Server, ServerOptions } from '../types/server.js' */
 /** @typedef {{ default: ServerOptions, routes?: (server: Server) => Middleware }} ServerModule */
 /**
- * @typedef {object} Host
+ * @typedef {object} DevTool
  * @property {() => Promise<ServerModule>} load
  * @property {boolean} allowsDevUsers
  * @property {(error: Error) => void} report
@@ -18,7 +18,7 @@ import { DEFAULT_PATH, routeOf } from './gateway.js'
 
 export class DevServer {
   #conflux
-  #host
+  #tool
   #path = DEFAULT_PATH
   /** @type {AppServer | undefined} */ #server
   /** @type {Middleware | undefined} */ #routes
@@ -31,11 +31,11 @@ export class DevServer {
 
   /**
    * @param {Conflux} conflux
-   * @param {Host} host
+   * @param {DevTool} tool
    */
-  constructor(conflux, host) {
+  constructor(conflux, tool) {
     this.#conflux = conflux
-    this.#host = host
+    this.#tool = tool
   }
 
   get isRunning() {
@@ -48,7 +48,7 @@ export class DevServer {
    */
   restart(saved) {
     const ready = Promise.all([this.#turn, saved])
-    const started = ready.then(() => this.#replace()).catch(this.#host.report)
+    const started = ready.then(() => this.#replace()).catch(this.#tool.report)
     this.#turn = started
     return started
   }
@@ -81,7 +81,7 @@ export class DevServer {
     if (request.method !== 'OPTIONS') return false
     this.#turn
       .then(() => this.#server?.gateway.serve(request, response) || pass())
-      .catch(this.#host.report)
+      .catch(this.#tool.report)
     return true
   }
 
@@ -108,13 +108,13 @@ export class DevServer {
   async #replace() {
     if (this.#isClosed) return undefined
     // If the module does not compile, the last server stays.
-    const { default: options, routes } = await this.#host.load()
+    const { default: options, routes } = await this.#tool.load()
     if (typeof options !== 'object' || options === null || options instanceof AppServer)
       throw invalid(
         "the server's module must have the options of createServer() as its default export",
       )
     await this.#stop()
-    const { allowsDevUsers } = this.#host
+    const { allowsDevUsers } = this.#tool
     this.#server = await AppServer.start(this.#conflux, options, { allowsDevUsers })
     this.#path = options.path ?? DEFAULT_PATH
     this.#routes = routes?.(this.#server)

@@ -7,7 +7,7 @@ import { NO_JUDGE, Visit } from './visit.js'
 
 /** @import { Outcome } from './visit.js' */
 /**
- * @typedef {object} Host
+ * @typedef {object} RoomOwner
  * @property {() => Promise<void>} beforeSeed Rejects while the room's deletion has not been
  *   handled.
  * @property {(code: string, message: string) => void} tellGuests
@@ -24,7 +24,7 @@ const ABANDONED = 20_000
 export class ServedRoom {
   #settings
   #name
-  #host
+  #owner
   #needsSeed
   #stop = new AbortController()
   /** @type {Visit | undefined} */ #visit
@@ -43,13 +43,13 @@ export class ServedRoom {
    * @param {import('./settings.js').Settings} settings
    * @param {string} name
    * @param {boolean} isNew
-   * @param {Host} host
+   * @param {RoomOwner} owner
    */
-  constructor(settings, name, isNew, host) {
+  constructor(settings, name, isNew, owner) {
     this.#settings = settings
     this.#name = name
     this.#needsSeed = isNew
-    this.#host = host
+    this.#owner = owner
     /**
      * Resolves when the room is closed: with what its judge has done, or with whether the service
      * has failed.
@@ -93,14 +93,14 @@ export class ServedRoom {
   }
 
   get #skip() {
-    return this.announcedAt === -Infinity ? this.#host.skip : undefined
+    return this.announcedAt === -Infinity ? this.#owner.skip : undefined
   }
 
   /** The error itself may name what users must not see. */
   #tellGuests() {
     if (!this.#failure) return
     const { code } = this.#failure
-    this.#host.tellGuests(
+    this.#owner.tellGuests(
       code === 'MIGRATION_FAILED' ? code : 'NO_JUDGE',
       `${NO_JUDGE} (${code}), and performs wait until it can: see the server's log`,
     )
@@ -135,7 +135,7 @@ export class ServedRoom {
   async #serve() {
     const settings = this.#settings
     const { signal } = this.#stop
-    if (this.#needsSeed && settings.seed) await this.#host.beforeSeed()
+    if (this.#needsSeed && settings.seed) await this.#owner.beforeSeed()
     const context = { room: this.#name, ...settings.sealerOf(this.#name) }
     let seeded = this.#needsSeed ? { state: await runHook(settings, 'seed', context) } : undefined
     if (signal.aborted) return undefined

@@ -9,7 +9,7 @@ import { ServedRoom } from './served-room.js'
 import { readSettings } from './settings.js'
 
 /** @import { Conflux } from '../api/context.js' */
-/** @import { Host } from './served-room.js' */
+/** @import { RoomOwner } from './served-room.js' */
 /** @import { Caller, ServeOptions } from './settings.js' */
 
 /**
@@ -152,7 +152,7 @@ export class Service {
   /**
    * Opens a room that has no users, and leaves it when its work is done.
    * @param {string} name
-   * @param {Host['skip']} [skip]
+   * @param {RoomOwner['skip']} [skip]
    */
   async #visitBriefly(name, skip) {
     const served = this.#serve(name, false, skip)
@@ -184,7 +184,7 @@ export class Service {
   /**
    * @param {string} name
    * @param {boolean} isNew
-   * @param {Host['skip']} [skip]
+   * @param {RoomOwner['skip']} [skip]
    */
   async #serve(name, isNew, skip) {
     const room = new ServedRoom(this.#settings, name, isNew, {
