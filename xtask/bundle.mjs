@@ -20,7 +20,7 @@ const SHARED = {
   './args.js': 'decodeArgs, encodeArgs, keepUndefined, withNulls',
   './backoff.js': 'backoff',
   './byte-text.js': 'toBytes, toText',
-  './errors.js': 'INTERRUPTIONS, cannotLoad, fail, report, withApplied',
+  './errors.js': 'INTERRUPTIONS, cannotLoad, fail, nameOfCall, report, withApplied',
   './channel.js': 'drawSecret, joined',
   './database.js': 'CONFLICT, Database, OVER, databaseNames, within',
   './file-database.js': 'findFiles, readFile, writeFiles',
@@ -126,7 +126,7 @@ export const bundle = async (folder) => {
     }),
     build({
       ...common,
-      entryPoints: ['shared.js', 'sharedinline.js', 'sharednode.js', 'react.js'],
+      entryPoints: ['shared.js', 'sharedinline.js', 'sharednode.js', 'react.js', 'angular.js'],
       outdir: '.',
       external: [
         './inline.js',
@@ -136,6 +136,7 @@ export const bundle = async (folder) => {
         './sharedmigration.js',
         './bindings.js',
         'react',
+        '@angular/core',
       ],
     }),
     build({

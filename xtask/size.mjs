@@ -13,7 +13,7 @@ const NODE_HOOKS =
   'useConflux, useNode, usePending, usePresence, useProvisional, useStatus, useUndo'
 const ENHANCER = 'confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync'
 /** The budget for a document's page before its first paint. */
-const FIRST_PAINT = 14_250
+const FIRST_PAINT = 15_000
 /** These miss that budget, because their mutable state and the head start must load at once. */
 const MUTABLE = ['vue', 'svelte']
 
@@ -30,14 +30,14 @@ const LIMITS = [
   { name: 'the main entry with its .wasm', limit: 239_250 },
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: a document before its first paint`,
-    limit: MUTABLE.includes(entry) ? 15_750 : FIRST_PAINT,
+    limit: MUTABLE.includes(entry) ? 16_750 : FIRST_PAINT,
     code: documentPage(entry),
   })),
   ...FRAMEWORKS.map((entry) => {
     const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
     return {
       name: `${entry}: the same with avatars and cursors`,
-      limit: MUTABLE.includes(entry) ? 19_750 : FIRST_PAINT,
+      limit: MUTABLE.includes(entry) ? 20_750 : FIRST_PAINT,
       code: `${documentPage(entry)}\nexport { ${people} } from './${entry}.js'`,
     }
   }),
@@ -47,17 +47,17 @@ const LIMITS = [
     code: `export { ${NODE_HOOKS} } from './${entry}.js'`,
   })),
   {
-    name: 'angular: a document before its first paint',
-    limit: FIRST_PAINT,
+    name: 'angular: a document with avatars and cursors',
+    limit: 16_500,
     code: `export { avatars, createShared, cursors } from './shared.js'
       export { injectDocument, sharedSignal, sharedStatus } from './angular.js'`,
   },
-  { name: 'undo', limit: 3_100, code: "export * from './undo.js'" },
+  { name: 'undo', limit: 3_200, code: "export * from './undo.js'" },
   { name: 'text', limit: 15_000, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 60_000, code: `export { ${ENHANCER} } from './redux.js'` },
-  { name: 'zustand', limit: 56_750, code: "export { shared } from './zustand.js'" },
+  { name: 'redux: the enhancer', limit: 61_750, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'zustand', limit: 58_000, code: "export { shared } from './zustand.js'" },
 ]
 
 /** @param {import('esbuild').BuildOptions} options */

@@ -97,9 +97,9 @@ for (const runes of [true, false])
       </script>
       <button onclick={tick}>{#each todos.current as todo}{+todo.done}{/each}</button>`
     const code = `${mountSvelte(app, { runes, dev: true })}
-      const { connection } = board[Symbol.for('conflux.shared')].document
-      const edit = connection.edit.bind(connection)
-      connection.edit = (...args) => (calls.push(0), edit(...args))`
+      const { queue } = board[Symbol.for('conflux.shared')].document
+      const add = queue.addEdit.bind(queue)
+      queue.addEdit = (edit) => (calls.push(0), add(edit))`
     const page = await open(t, 'svelte', { initial: { todos: todosOf(500) } }, code)
     await page.click('button')
     await shows(page, '1'.repeat(500))

@@ -211,9 +211,9 @@ describe('Vue', () => {
         setup: () => ({ card: useShared(board, 'cards').value[0] }),
         template: '<p>{{ card.text }}</p>',
       }).mount(body)
-      const { connection } = board[Symbol.for('conflux.shared')].document
-      const edit = connection.edit.bind(connection)
-      connection.edit = (...args) => (calls.push(0), edit(...args))
+      const { queue } = board[Symbol.for('conflux.shared')].document
+      const add = queue.addEdit.bind(queue)
+      queue.addEdit = (edit) => (calls.push(0), add(edit))
       for (let i = 1; i <= 500; i++) cards.value[1].text = 'write ' + i`,
     )
     await shows(page, 'write 500')

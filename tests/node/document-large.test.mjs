@@ -22,7 +22,7 @@ const openEdited = async (t, options) => {
   return room
 }
 
-it('a remote edit replaces only the objects on its path, and none is frozen', async (t) => {
+it('a remote edit replaces only the objects on its path, and those are frozen', async (t) => {
   const { ann, bob } = await openEdited(t)
   const before = ann.get()
   bob.set(({ list, map }) => ({ list: withN(list, 50, 2).slice(1), map: { ...map, k9: { n: 2 } } }))
@@ -37,7 +37,7 @@ it('a remote edit replaces only the objects on its path, and none is frozen', as
     ['k9'],
   )
   assert.deepEqual(structuredClone(ann.get()), bob.get())
-  assert.deepEqual([list, list[49], map, map.k9].filter(Object.isFrozen), [])
+  assert.ok([list, list[49], map, map.k9].every(Object.isFrozen))
 })
 
 it('validate, methods and the node give the app frozen values after an edit', async (t) => {
@@ -58,39 +58,6 @@ it('validate, methods and the node give the app frozen values after an edit', as
   for (const state of [ann.node.getState(), judge.node.getProvisionalState()]) note(state.doc)
   assert.ok(seen.length >= 25)
   assert.ok(seen.every(Object.isFrozen))
-})
-
-it("a page that sorts its list in place shows the room's list after the next edit", async (t) => {
-  const { ann, bob } = await openEdited(t)
-  for (const edit of [(list) => withN(list, 3, 2), (list) => list.slice(1)]) {
-    ann.get().list.sort((a, b) => b.id - a.id)
-    bob.set('list', edit)
-    await settle(bob, ann)
-    assert.deepEqual(ann.get(), bob.get())
-  }
-})
-
-it('what a handler adds to a value after `set` is sent too', async (t) => {
-  const { ann, bob } = await openEdited(t)
-  const [list, map] = [[...ann.get().list], { ...ann.get().map }]
-  for (const id of 'xyz') {
-    list.push({ id })
-    map[id] = { id }
-    ann.set({ list, map })
-  }
-  await settle(ann, bob)
-  assert.deepEqual([bob.get().list.length, Object.keys(bob.get().map).length], [103, 103])
-})
-
-it('a page that mutates and then copies a value does not keep showing that', async (t) => {
-  const { ann, bob } = await openEdited(t)
-  ann.set(({ list, map }) => {
-    list[6] = map.k6 = { id: 6, n: 9 }
-    return { list: [...list], map: { ...map } }
-  })
-  bob.set('title', 'Plan')
-  await settle(ann, bob)
-  assert.deepEqual(ann.get(), bob.get())
 })
 
 it('a view of a row without an id follows a remote edit beside a pending one', async (t) => {

@@ -321,9 +321,15 @@ describe('data that exceeds one change', () => {
       const { ann, offers } = await begin(t, { maxActionBytes })
       assert.equal(await ann.load({ cards, title: 'Mine' }), false)
       await assert.rejects(offers[0].add(), { code: 'TOO_LARGE', message: /^`cards` cannot/ })
-      const report = { dropped: [{ path: ['cards'], value: cards }] }
+      const report = [{ path: ['cards'], value: cards }]
       assert.deepEqual(
-        [ann.get().title, ann.get().cards, offers[0].data, ann.rejected, ann.changes],
+        [
+          ann.get().title,
+          ann.get().cards,
+          offers[0].data,
+          ann.rejected,
+          ann.changes.map((it) => it.dropped),
+        ],
         ['Mine', [], { cards }, ['TOO_LARGE', 'TOO_LARGE'], [report, report]],
       )
     })

@@ -172,7 +172,8 @@ describe('a method', () => {
       methods: {
         postpone(tag) {
           const { due, tags } = this.getProvisionalState()
-          return { due: new Date(+due + 1000), tags: tags.add(tag), title: undefined }
+          assert.throws(() => tags.add(tag), /This Set is read-only/)
+          return { due: new Date(+due + 1000), tags: new Set(tags).add(tag), title: undefined }
         },
       },
     })

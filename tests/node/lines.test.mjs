@@ -288,11 +288,11 @@ describe('a relay that takes small messages only', () => {
       await assert.rejects(wrong, {
         code: 'TOO_LARGE',
         message:
-          /^the arguments of `append` are 2000\d\d bytes, and the relay's limit \(--max-message\) is 75000$/,
+          /^`append` sends 2000\d\d bytes, and the relay's limit \(--max-message\) is 75000$/,
       })
       await assert.rejects(node.perform('grow', [200_000]), {
         code: 'TOO_LARGE',
-        message: /^the action of `grow` is 2000\d\d bytes, and the relay's limit/,
+        message: /^`grow` would store 2000\d\d bytes, and the relay's limit/,
       })
     }
     // What is together larger than a message arrives, also in a snapshot.

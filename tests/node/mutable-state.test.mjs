@@ -5,7 +5,7 @@ import { createPinia, defineStore } from 'pinia'
 import { get, writable } from 'svelte/store'
 import * as vue from 'vue'
 import { initial, mutations } from '../browser/oracle/data.js'
-import { createShared, entry, idsOf, openDocuments } from './documents.mjs'
+import { createShared, entry, openDocuments } from './documents.mjs'
 import { generator } from './random-edits.mjs'
 import { inDevelopment, settle, warnings } from './stores.mjs'
 
@@ -218,14 +218,6 @@ it("fromPinia updates a setup store's reactive objects, and an item that moves, 
   await theirs.b.value.push(theirs.a.value.shift())
   await settle(bob, ann)
   assert.deepEqual([mine.form.id, [...mine.tags], mine.b.value[0] === held], [1, ['x'], true])
-})
-
-it('an edit after get() was sorted in place loses no item', async (t) => {
-  const { ann } = await openDocuments(t, { initial: { cards: shapes() } })
-  const [card] = useShared(ann, 'cards').value
-  ann.get().cards.reverse()
-  card.at.x = 1
-  assert.deepEqual(idsOf(ann), ['a', 'b'])
 })
 
 it('a cycle is rejected and rolled back', async (t) => {

@@ -27,7 +27,7 @@ const HOOKS = {
 
 /** Counts the versions that a page hands to its engine. */
 const versionsOf = (t, page) =>
-  t.mock.method(page[Symbol.for('conflux.shared')].document.connection, 'edit').mock
+  t.mock.method(page[Symbol.for('conflux.shared')].document.queue, 'addEdit').mock
 
 for (const [framework, useShared] of Object.entries(HOOKS))
   describe(framework, () => {

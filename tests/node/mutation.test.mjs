@@ -111,22 +111,37 @@ for (const code of [
   })
 }
 
+it('finds a reducer that starts to mutate a large state', async (t) => {
+  const warned = warnings(t)
+  const node = open(t, {
+    reduce(state = { rows: Array(5000).fill(0), log: [] }, action) {
+      if (action === 'mutate') state.log.push(action)
+      return { ...state }
+    },
+  })
+  for (const action of [...Array(30).fill('nothing'), ...Array(6).fill('mutate')]) {
+    await add(node, action)
+    node.getState()
+  }
+  assert.deepEqual([node.getState().log.length, warned.length], [6, 1])
+})
+
 it('does not copy a state with `deserialize`', async (t) => {
   const node = open(t, { serialize: (state) => state, deserialize: (state) => state })
   await add(node, 1)
   assert.equal(Object.isFrozen(node.getState()), false)
 })
 
-it('protects any number of values in development, and up to 10,000 in other builds', async (t) => {
+it('protects any number of values, in every build', async (t) => {
   const { env } = process
   t.after(() => (process.env = env))
   for (const NODE_ENV of ['production', undefined, 'development']) {
     process.env = { ...env, NODE_ENV }
     const node = open(t)
-    await add(node, Array(9_998).fill(0), 'long text '.repeat(50_000))
+    await add(node, Array(99_998).fill(0), 'long text '.repeat(50_000))
     assert.ok(Object.isFrozen(node.getState()))
     await add(node, 'one more')
-    assert.equal(Object.isFrozen(node.getState()), NODE_ENV === 'development')
+    assert.throws(() => node.getState()[0].sort(), TypeError)
     assert.equal(node.getState().at(-1), 'one more')
   }
   assert.match(

@@ -4,7 +4,13 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { it } from 'node:test'
 
 const root = new URL('../../www/package/sync/', import.meta.url)
-const LAYERS = [['data'], ['merge', 'patches'], ['node'], ['connection'], ['document', 'text']]
+const LAYERS = [
+  ['data'],
+  ['merge', 'patches'],
+  ['node'],
+  ['replica'],
+  ['document', 'store', 'text'],
+]
 
 it('each folder imports code and types only from the layers below it', () => {
   assert.deepEqual(readdirSync(root).sort(), LAYERS.flat().sort())

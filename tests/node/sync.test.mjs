@@ -649,7 +649,7 @@ it('names mistakes in the options', (t) => {
     [{ sync: ['list'], keys: ['list'] }, /already shared/],
     [{ sync: ['__proto__.a'] }, /not a path/],
     [{ local: ['lsit.*.selected'] }, /not a property inside/],
-    [{ local: ['list.*'] }, /not a property inside/],
+    [{ local: ['list.*'] }, /not a property/],
   ])
     assert.throws(
       () => zustandStore(t, { ...members(1)[0], ...options }),

@@ -35,7 +35,7 @@ const store = async (scene, words, offline, channel) => {
   await tab.close()
 }
 
-/** What a store does when it logs out of a room that is not open (store-record.js). */
+/** What a store does when it logs out of a room that is not open (device-record.js). */
 const leaveRoom = (tab) => {
   const platform = tab.global.conflux[Symbol.for('conflux.platform')]
   tab.global.localStorage.removeItem('conflux:users')

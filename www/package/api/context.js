@@ -65,6 +65,7 @@ export class Context {
    * @type {CoreNode | undefined}
    */
   rawCore
+  isFreed = false
   /**
    * Shared by the nodes of a WebAssembly instance: how to stop each, and the cause of a crash.
    * @type {Instance}

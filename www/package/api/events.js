@@ -1,5 +1,5 @@
 // Calls subscribers and event listeners.
-import { call, fail, reportUnhandled, withApplied } from '../common/errors.js'
+import { call, fail, nameOfCall, reportUnhandled, withApplied } from '../common/errors.js'
 import { wantsCopy } from '../common/listeners.js'
 
 /** @import { Context, EventName } from './context.js' */
@@ -75,7 +75,11 @@ export const emitStoredRejection = (context, refusal) => {
   emit(context, 'rejected', refusal)
   for (const listener of [...context.onStoredRejection]) call(listener, refusal)
   if (context.listeners.rejected.size + context.onStoredRejection.size === 0)
-    reportUnhandled(error, `\`${name}\` of an earlier page was rejected`, 'Listen for `rejected`')
+    reportUnhandled(
+      error,
+      `${nameOfCall(name)} of an earlier page was rejected`,
+      'Listen for `rejected`',
+    )
 }
 
 /**
@@ -134,7 +138,7 @@ export const emitStatus = (context) => {
  */
 export const emitPending = (context) => {
   const { listeners } = context
-  context.host.onUnsaved?.()
+  context.host.onPendingCount?.()
   if (listeners.pending.size === 0 && (context.shownPending === 0 || listeners.status.size === 0))
     return
   const pending = context.pending()

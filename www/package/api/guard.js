@@ -24,7 +24,8 @@ export const guard =
     const instance = context.instance
     if (!instance.cause) {
       try {
-        return enter(...args)
+        // Storage may still have an answer for a node that has closed.
+        return context.isFreed ? undefined : enter(...args)
       } catch (/** @type {any} */ error) {
         instance.cause = error ?? 'unknown'
       }
@@ -32,3 +33,15 @@ export const guard =
     for (const end of instance.ends.values()) end()
     return instead?.(...args)
   }
+
+/**
+ * Guards each method of an object of the core.
+ * @type {(context: Context, owner: any, instead?: (name: string, args: any[]) => unknown) => any}
+ */
+export const guardAll = (context, owner, instead) =>
+  Object.fromEntries(
+    Object.getOwnPropertyNames(Object.getPrototypeOf(owner)).map((name) => [
+      name,
+      guard(context, owner[name].bind(owner), (...args) => instead?.(name, args)),
+    ]),
+  )

@@ -33,10 +33,10 @@ export class NodeHost {
    */
   uploads
   /**
-   * Called whenever `unsaved` may have changed. The `pending` event misses some of those changes.
+   * Called whenever `pendingCount` may have changed. The `pending` event misses some of those changes.
    * @type {(() => void) | undefined}
    */
-  onUnsaved
+  onPendingCount
 
   /** @param {Context} context */
   constructor(context) {
@@ -66,27 +66,26 @@ export class NodeHost {
     return this.#context.status
   }
 
-  /** The fields of `node.status()` that each edit needs, without the cost of the others. */
-  get progress() {
-    const context = this.#context
-    return {
-      pending: context.pending(),
-      connected: context.core.connected(),
-      access: context.access,
-    }
+  // Each edit needs these fields of `node.status()`, without the cost of the others.
+  get pending() {
+    return this.#context.pending()
+  }
+
+  get access() {
+    return this.#context.access
   }
 
   /**
    * The number of performs that `settled()` waits for. The core's `pending` also counts reads, and
    * cancelled or timed-out performs until the judge has skipped them.
    */
-  get unsettled() {
+  get performCount() {
     return this.#context.tickets.performs.size
   }
 
   /** Those performs, and the uploads. */
-  get unsaved() {
-    return this.unsettled + (this.uploads?.size ?? 0)
+  get pendingCount() {
+    return this.#context.tickets.performs.size + (this.uploads?.size ?? 0)
   }
 
   /** Whether a perform that an earlier page has stored is pending. */

@@ -4,6 +4,7 @@ import { decodeArgs, encodeArgs, withNulls } from '../common/args.js'
 import { traitsOf } from '../common/builtin.js'
 import { isProduction, skipsGuards } from '../common/development.js'
 import { fail } from '../common/errors.js'
+import { freeze } from '../common/freeze.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 import { createSaver } from './saver.js'
@@ -14,7 +15,7 @@ import { createFrozenCopies } from './frozen-copies.js'
 /** @import { Greeting } from '../common/channel.js' */
 /** @import { RoomHeap } from '../server/heap.js' */
 /** @import { MigrateChanges } from '../storage/journals/migration.js' */
-/** @import { TextAccess } from '../sync/connection/text-access.js' */
+/** @import { TextAccess } from '../sync/replica/text-access.js' */
 /** @import { Sealer } from '../types/index.js' */
 
 /**
@@ -84,8 +85,6 @@ const refusePromise = (value, code, message) => {
  * characters.
  */
 const SMALL = 10_000
-/** A loaded state with longer JSON is not copied: even listing its keys would slow down loading. */
-const LARGE = 4_000_000
 /** Keys can be ids, so warnings about `undefined` properties need a limit. */
 const MAX_WARNINGS = 10
 
@@ -104,6 +103,8 @@ export class Machine {
    * @type {ReturnType<typeof createFrozenCopies> | undefined}
    */
   #frozenCopies
+  /** The built-in reducer never mutates, so its states are frozen in place. */
+  #freezes
   #isProduction = isProduction()
   #skipsGuards
   /**
@@ -119,8 +120,8 @@ export class Machine {
    */
   #first
   /**
-   * For how many more actions that is checked: who writes a reducer has a small state, and meets
-   * the mistake at once.
+   * How many more actions are checked for a reducer that mutates a small state. Its author makes
+   * that mistake early.
    */
   #watched = 20
   /**
@@ -161,10 +162,10 @@ export class Machine {
     this.#skipsGuards = skipsGuards(options)
     this.#serializer = serializer(options)
     this.saver = createSaver(this.#serializer.pieces)
-    if (!options.deserialize)
+    this.#freezes = isImmutable && !options.deserialize
+    if (!isImmutable && !options.deserialize)
       this.#frozenCopies = createFrozenCopies(
         () => this.#frozenCopies && this.#mutated('in a recent action'),
-        isImmutable,
       )
     const state = this.reduce(undefined, null)
     // Check now that the state can be saved, because snapshots carry it.
@@ -215,7 +216,17 @@ export class Machine {
       'ASYNC_METHOD',
       `\`${name}\` returned a Promise: methods must be synchronous`,
     )
-    return this.toJson(action, `\`${name}\`: action`)
+    return this.#isBuiltIn(name, action)
+      ? JSON.stringify(action)
+      : this.toJson(action, `\`${name}\`: action`)
+  }
+
+  /**
+   * Whether this is a change that the merge engine has made, which has checked its values.
+   * @type {(name: string, value: unknown) => boolean | undefined}
+   */
+  #isBuiltIn(name, value) {
+    return name === 'dispatch' && this.hooks.isChange?.(value)
   }
 
   /**
@@ -225,7 +236,8 @@ export class Machine {
    * @param {{ root?: string, isEffect?: boolean }} [how] `root` names the arguments in errors.
    */
   encodeCall(name, args, { root = `\`${name}\`: arguments`, isEffect } = {}) {
-    const json = encodeArgs(args, (list) => this.toJson(list, root))
+    const isChecked = this.#isBuiltIn(name, args[0])
+    const json = encodeArgs(args, isChecked ? undefined : (list) => this.toJson(list, root))
     return (this.hooks.marks?.(name, isEffect) ?? '') + json
   }
 
@@ -272,6 +284,7 @@ export class Machine {
    * @returns {any}
    */
   copy(state) {
+    if (this.#freezes) return freeze(state)
     const copy = this.#frozenCopies?.get(state)
     // `get` may have detected a mutation.
     return this.#frozenCopies ? copy : state
@@ -307,7 +320,7 @@ export class Machine {
       this.thrown = error
       throw error
     } finally {
-      this.#frozenCopies?.invalidate()
+      this.#frozenCopies?.noteAction(reduced === state)
     }
     const next = this.#serializer.settle(reduced, state, isExact || this.#keepsJson?.(action))
     if (before !== undefined && before !== this.#tellApart(state))
@@ -394,7 +407,6 @@ export class Machine {
    */
   load(json, isOld) {
     if (json.length > SMALL) this.#watched = 0
-    if (json.length > LARGE) this.#frozenCopies?.markLarge()
     const state = this.#serializer.load(json, isOld)
     if (!isOld) this.hooks.load?.(state)
     // The same object as long as the state is the same.

@@ -1,7 +1,7 @@
 // Hands performs to the core, and implements the JavaScript side of their options
 // (src/client/latest.rs and dependent.rs).
 import { decodeArgs, keepUndefined, withNulls } from '../common/args.js'
-import { call, fail } from '../common/errors.js'
+import { call, fail, nameOfCall } from '../common/errors.js'
 import { wantsCopy } from '../common/listeners.js'
 import { badArgument } from '../common/options.js'
 import { emitProvisional, notice, resetField } from './events.js'
@@ -131,7 +131,7 @@ const warnNearLimit = (context, name, series) => {
   const wasNear = owner.isNearLimit
   owner.isNearLimit = context.core.isNearLimit()
   if (wasNear || !owner.isNearLimit) return
-  const message = `\`${name}\` is near the size limit for one perform or for all pending ones`
+  const message = `${nameOfCall(name)} is near the size limit for one perform or for all pending ones`
   if (series) notice(context, 'error', 'NEAR_LIMIT', message)
   else console.warn(`conflux: ${message} (NEAR_LIMIT)`)
 }

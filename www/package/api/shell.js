@@ -1,5 +1,5 @@
-// The public API: `conflux({...})` and the methods of a node. The WebAssembly core makes all
-// decisions.
+// The public API: `conflux({...})` and the methods of a node. It checks each call, and passes it to
+// the WebAssembly core.
 import { expandChannel } from '../common/address.js'
 import { call, fail } from '../common/errors.js'
 import { toJson } from '../common/json.js'

@@ -95,7 +95,7 @@ export const retire = (context) => {
   queueMicrotask(() => {
     core.free()
     context.connection?.free()
-    context.rawCore = undefined
+    context.isFreed = true
   })
   context.core.close()
 }

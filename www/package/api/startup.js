@@ -6,7 +6,7 @@ import { appOf } from '../storage/owner.js'
 import { Records } from '../storage/records.js'
 import { Builds } from './builds.js'
 import { notice } from './events.js'
-import { crashed, guard } from './guard.js'
+import { crashed, guard, guardAll } from './guard.js'
 import { NOTHING } from './handed-back.js'
 import { createHooks } from './hooks.js'
 import { JournalHost } from './host.js'
@@ -21,7 +21,6 @@ import { connect, createTransport } from './transport.js'
 /** @import { Callback, Context } from './context.js' */
 /** @import { Machine } from './machine.js' */
 /** @import { Channel } from '../common/channel.js' */
-/** @typedef {Record<PropertyKey, Callback>} ByName */
 
 const DENIED = 'the browser denies storage to this page: are cookies blocked?'
 
@@ -229,16 +228,7 @@ const startCore = (context, checked, transport) => {
   }
   if (elastic) context.handles.set(checked.cluster, context)
   context.rawCore = core
-  const guarded = Object.create(null)
-  context.core = new Proxy(core, {
-    // Storage may still have an answer for a node that has closed.
-    get: (_, name) =>
-      (guarded[name] ??= guard(
-        context,
-        (...args) => /** @type {ByName | undefined} */ (context.rawCore)?.[name](...args),
-        (...args) => Reflect.get(context.core, name)(...args),
-      )),
-  })
+  context.core = guardAll(context, core, (name, args) => Reflect.get(context.core, name)(...args))
   context.status = core.status()
   context.instance.ends.set(context.node, (error) => crash(context, hooks, transport, error))
 }

@@ -4,7 +4,7 @@ import { deferred } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { checkFunction, invalid, isMissing } from '../common/options.js'
 import { emitStatus, notice } from './events.js'
-import { guard } from './guard.js'
+import { guardAll } from './guard.js'
 import { mute } from './shutdown.js'
 
 /** @import { ChannelOptions } from '../common/options.js' */
@@ -18,12 +18,7 @@ import { mute } from './shutdown.js'
 const createConnection = (context, hasTokens) => {
   const connection = context.load().connection(hasTokens)
   context.connection = connection
-  return new Proxy(connection, {
-    get: (_, name) =>
-      guard(context, (...args) =>
-        /** @type {Record<PropertyKey, Callback>} */ (connection)[name](...args),
-      ),
-  })
+  return guardAll(context, connection)
 }
 
 /**

@@ -1,11 +1,11 @@
 // Shows a state that a server has rendered, until the page's own node has a usable one. The node
 // never sees the rendered state, so it cannot store or send it. A document adopts the view, so that
 // the user can edit it: see shown-view.js.
-import { CONNECTING } from '../common/connecting.js'
 import { globalMap } from '../common/global-map.js'
 import { badArgument } from '../common/options.js'
 import { INTERNALS, internalsOf, isHistory, isShared } from '../common/source.js'
 import { ShownView } from '../sync/document/shown-view.js'
+import { prefersNode } from '../sync/replica/base.js'
 
 /** @import { FirstView } from '../types/index.js' */
 /** @import { Shared } from '../types/shared.js' */
@@ -30,17 +30,9 @@ const standIns = /* @__PURE__ */ globalMap('firstViews')
 const addresses = /* @__PURE__ */ globalMap('firstViewAddresses')
 
 /** @type {(node: AnyNode, first: FirstView<unknown>) => boolean} */
-const hasBetterState = (node, { index }) => {
-  const { hasState, pending, phase, lastApplied, reason } = node.status()
-  // After the Back button, the cached copy is often newer than the rendered state.
-  const hasCaughtUp = phase !== 'forming' || lastApplied >= index
-  const isOffline = reason !== null && reason !== CONNECTING
-  return hasState && (hasCaughtUp || isOffline || pending > 0)
-}
-
-/** @type {(node: AnyNode, first: FirstView<unknown>) => boolean} */
-const isLive = (node, first) => {
-  if (!live.has(node) && hasBetterState(node, first)) live.set(node, true)
+const isLive = (node, { index }) => {
+  if (!live.has(node) && prefersNode({ source: 'rendered', index }, node.status()))
+    live.set(node, true)
   return live.has(node)
 }
 
@@ -84,8 +76,10 @@ const ofDocument = (shared, first) => {
    */
   const hasEnded = (adopts = Boolean(globalThis.document)) => {
     if (live.has(shared)) return true
-    const { firstView, placeholder, connection } = document
-    if (!firstView && (placeholder || connection?.handover.isDue(first))) live.set(shared, true)
+    const { firstView, interim, connection } = document
+    const isOver = () =>
+      interim.source === 'kept' || connection?.replaces({ source: 'rendered', index: first.index })
+    if (!firstView && isOver()) live.set(shared, true)
     else if (adopts) (firstView ?? new ShownView(document)).add(first.state, index)
     return live.has(shared)
   }

@@ -16,6 +16,8 @@
  * @property {(inverses: any[], state: any, maxBytes: number) => any} fold Returns one perform that does
  *   to `state` what these do in turn, or nothing if that is too large.
  * @property {(inverse: any) => boolean} needsFold Whether an inverse needs `fold` even on its own.
+ * @property {(action: any, before: any) => boolean} canWait Whether the inverse of an action that has
+ *   changed the state may be computed later.
  * @property {any} empty The inverse of a perform that has no effect.
  * @property {(call: any) => boolean} canMark Whether the judge can reverse this perform by an id.
  * @property {(call: any, ids: { id: string, reverts?: unknown[] }, maxBytes: number) => any[]} mark

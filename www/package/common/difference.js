@@ -2,6 +2,7 @@
 // edit starts here, and then visits only those parts.
 //
 // The difference of a large value is remembered, so that later passes need not scan it again.
+import { globalMap } from './global-map.js'
 
 /**
  * The parts that only the old version has, and those that only the new one has, by index or key. A
@@ -21,20 +22,13 @@ export const LARGE = 64
 /** After a mismatch, two lists are searched this far for an item that both have. */
 const LOOKAHEAD = 16
 
-const VERSIONS = /* @__PURE__ */ Symbol.for('conflux.versions')
-/**
- * Global, because each entry bundles its own copy of this file.
- * @returns {WeakMap<object, Version>}
- */
-const versions = () => {
-  const shared = /** @type {Record<symbol, WeakMap<object, Version>>} */ (globalThis)
-  return (shared[VERSIONS] ??= new WeakMap())
-}
+/** @type {WeakMap<object, Version>} */
+const versions = /* @__PURE__ */ globalMap('versions')
 
 /** @type {(value: object) => Version} */
 const versionOf = (value) => {
-  const version = versions().get(value) ?? { id: Symbol() }
-  versions().set(value, version)
+  const version = versions.get(value) ?? { id: Symbol() }
+  versions.set(value, version)
   return version
 }
 
@@ -46,15 +40,17 @@ export const rememberKeys = (object, keys) =>
  * `Object.keys`, cached for large objects, where the call is slow because it has to sort the keys.
  * @type {(object: object) => string[]}
  */
-export const keysOf = (object) =>
-  versions().get(object)?.keys ?? rememberKeys(object, Object.keys(object))
+export const keysOf = (object) => {
+  const keys = versions.get(object)?.keys ?? Object.keys(object)
+  return keys.length < LARGE ? keys : rememberKeys(object, keys)
+}
 
 /** @type {(before: object, after: object, difference: Difference) => void} */
 export const remember = (before, after, difference) => {
   // An object is large if the keys of one of its versions are remembered.
   const isLarge = Array.isArray(after)
     ? after.length >= LARGE
-    : versions().has(before) || versions().has(after)
+    : versions.has(before) || versions.has(after)
   if (isLarge) Object.assign(versionOf(after), { from: versionOf(before).id, difference })
 }
 
@@ -73,9 +69,7 @@ const countSame = (a, i, b, j, most, step) => {
 }
 
 /**
- * Like `differenceOf`, but always scans. A remembered difference is wrong if the app has changed a
- * list in place, for example by sorting it. Use this function wherever that could corrupt shared
- * data.
+ * Like `differenceOf` for lists, but always scans.
  * @type {(before: readonly unknown[], after: readonly unknown[]) => Difference<number>}
  */
 export const scanLists = (before, after) => {
@@ -128,9 +122,22 @@ export const scanObjects = (before, after) => {
  */
 export const differenceOf = (before, after) => {
   if (before === after) return { removed: new Map(), added: new Map() }
-  const known = versions().get(after)
-  if (known?.difference && known.from === versions().get(before)?.id) return known.difference
+  const known = versions.get(after)
+  if (known?.difference && known.from === versions.get(before)?.id) return known.difference
   const difference = Array.isArray(after) ? scanLists(before, after) : scanObjects(before, after)
   remember(before, after, difference)
   return difference
+}
+
+/**
+ * Like `differenceOf`, for values that a store's app may have changed in place, for example by sorting
+ * them. A remembered difference would then corrupt shared data.
+ * @type {(before: any, after: any) => Difference}
+ */
+export const checkedDifference = (before, after) => {
+  if (!Object.isExtensible(before) && !Object.isExtensible(after))
+    return differenceOf(before, after)
+  if (Array.isArray(after)) return scanLists(before, after)
+  rememberKeys(after, Object.keys(after))
+  return scanObjects(before, after)
 }

@@ -61,6 +61,12 @@ export const report = (error) => {
 }
 
 /**
+ * How a message names a perform. The app never calls `dispatch`, which carries its edits.
+ * @param {string} method
+ */
+export const nameOfCall = (method) => (method === 'dispatch' ? 'a change' : `\`${method}\``)
+
+/**
  * Reports a rejection that no handler gets. Error trackers see only uncaught errors.
  * @type {(cause: Error & { code?: string }, what: string, advice: string) => void}
  */

@@ -25,6 +25,6 @@ export const realNode = (self) => Object(self)[Symbol.for('conflux.node')] ?? se
 
 /**
  * The fields of a node's status that each edit needs.
- * @type {(node: AnyNode) => NodeHost['progress']}
+ * @type {(node: AnyNode) => Pick<NodeHost, 'pending' | 'access'>}
  */
-export const progressOf = (node) => hostOf(node)?.progress ?? node.status()
+export const progressOf = (node) => hostOf(node) ?? node.status()

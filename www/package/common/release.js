@@ -1,6 +1,6 @@
 // Moves a node to the background when its component or document is gone, and reports what it cannot
 // finish there.
-import { fail, reportUnhandled, withApplied } from './errors.js'
+import { fail, nameOfCall, reportUnhandled, withApplied } from './errors.js'
 import { finish, jobs } from './finishing.js'
 import { contextOf } from './host-of.js'
 
@@ -21,7 +21,7 @@ const reportPending = (context) => {
   const sentBefore = context.core.sentBefore()
   for (const [ticket, { name, args, isStored }] of [...tickets.performs]) {
     if (isStored) continue
-    const why = `\`${name}\` was still pending when its background node closed`
+    const why = `${nameOfCall(name)} was still pending when its background node closed`
     const error = withApplied(
       ticket < sentBefore
         ? fail('OUTCOME_UNKNOWN', `${why}, and may be lost`)

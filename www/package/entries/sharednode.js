@@ -29,7 +29,15 @@ export const createShared = (options) => {
   )
   if (options.conflux || !globalThis.document) return handle
   const document = /** @type {SharedDocument} */ (internalsOf(handle)?.document)
-  for (const name of /** @type {const} */ (['perform', 'load', 'loaded', 'ready', 'settled'])) {
+  for (const name of /** @type {const} */ ([
+    'perform',
+    'undo',
+    'redo',
+    'load',
+    'loaded',
+    'ready',
+    'settled',
+  ])) {
     /** @type {Function} */
     const wait = handle[name]
     handle[name] = (/** @type {unknown[]} */ ...args) => {

@@ -288,7 +288,7 @@ export class Database {
    * because the values may have changed in between.
    * @type {<T>(keys: readonly string[], edit: (stored: any) => T) => Promise<T>}
    */
-  async edit(keys, edit) {
+  async update(keys, edit) {
     /** @param {IDBObjectStore[]} stores */
     const read = ([store]) => keys.map((key) => store.get(key))
     let isChanged = false

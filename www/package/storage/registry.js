@@ -40,7 +40,7 @@ export class Registry {
    * @type {<T>(edit: (stored: Stored) => T) => Promise<T>}
    */
   #run(edit) {
-    return this.#database.edit(KEYS, edit).finally(() => this.#isClosed && this.#database.close())
+    return this.#database.update(KEYS, edit).finally(() => this.#isClosed && this.#database.close())
   }
 
   /**

@@ -242,7 +242,7 @@ export interface AttachableStore<State> {
 
 /** What `useShared` reads: a document, or the result of `openHistory`, which ignores edits. */
 export interface SharedSource<State> {
-  /** The state, with this page's unsaved changes. Do not mutate it. Throws in a method or `validate`. */
+  /** The state, with this page's unsaved changes. It is frozen. Throws in a method or `validate`. */
   get(): State
   /** Changes one key. The page shows the result at once. Throws `UNSUPPORTED` on a server. */
   set<Key extends keyof State & string>(key: Key, value: Update<State[Key]>): void

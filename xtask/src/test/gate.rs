@@ -56,6 +56,8 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/closed-rules.test.mjs",
     "tests/node/document-unsaved.test.mjs",
     "tests/node/document-forms.test.mjs",
+    "tests/node/late-engine.test.mjs",
+    "tests/node/document-mutations.test.mjs",
     "tests/node/grids.test.mjs",
     "tests/node/jotai.test.mjs",
     "tests/node/document-undo.test.mjs",

@@ -57,8 +57,8 @@ export class NodeText {
     return { shared, text, edits, baseline: { revision: revision - seen.length, seen } }
   }
 
-  /** @type {TextSource['edit']} */
-  edit({ at, end, insert }, text, baseline) {
+  /** @type {TextSource['replace']} */
+  replace({ at, end, insert }, text, baseline) {
     const { node, method, args = [], undo = node, onError = console.warn } = this.#options
     const next = text.slice(0, at) + insert + text.slice(end)
     // Offline, others may edit more than the history keeps. A character takes up to three bytes.

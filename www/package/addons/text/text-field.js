@@ -28,7 +28,7 @@ import { revise, splice, withHistory } from './spans.js'
  * @property {() => Snapshot} read
  * @property {(callback: () => void) => () => void} subscribe
  * @property {boolean} [isReadOnly] The room would reject every edit.
- * @property {(replacement: Replacement, text: string, baseline: Baseline) => string | undefined} edit
+ * @property {(replacement: Replacement, text: string, baseline: Baseline) => string | undefined} replace
  *   Sends a replacement in the text that the field shows. Returns the id of the edit that has it,
  *   or nothing if the text's item is missing.
  * @property {() => (() => void) | undefined} group Starts a step of `undo`, and returns a function
@@ -292,7 +292,7 @@ class BoundField {
     const [text, baseline] = [this.#text, this.#baseline]
     this.#isPerforming = true
     try {
-      const id = this.#source.edit(replacement, text, baseline)
+      const id = this.#source.replace(replacement, text, baseline)
       this.#text = text.slice(0, at) + insert + text.slice(end)
       this.#baseline = { ...baseline, seen: [...new Set(baseline.seen).add(id ?? '')] }
       return id

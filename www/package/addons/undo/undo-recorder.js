@@ -9,8 +9,11 @@ import { remove } from './undo-steps.js'
 /** @import { Step, Steps } from './undo-steps.js' */
 /** @typedef {readonly [name: string, args?: readonly unknown[]]} Call */
 /**
- * @typedef {UndoOptions<any, any> & { onFailure?: (error: any, call: Call) => void }} Options A
- *   document uses `onFailure` to learn what a failed undo would have restored.
+ * @typedef {UndoOptions<any, any> & {
+ *   onFailure?: (error: any, call: Call) => void,
+ *   timeOfWork?: () => number | undefined,
+ * }} Options A document uses `onFailure` to learn what a failed undo would have restored, and
+ *   `timeOfWork` for work that has waited for its engine.
  */
 /**
  * A recorded perform.
@@ -21,7 +24,8 @@ import { remove } from './undo-steps.js'
  *   reverses such a perform.
  * @property {boolean} [isTyping] It is typing in a text, or reverses that.
  * @property {Prediction} [prediction]
- * @property {Call | null} [inverse] Known once it has committed.
+ * @property {Call | null} [inverse] Known once it has committed. Read it with `realInverseOf`.
+ * @property {{ action: unknown, before: unknown }} [effect] What it has committed, until its inverse is needed.
  * @property {boolean} [isEstimate] It has arrived in a snapshot, so its inverse is for the state that
  *   the page has predicted.
  * @property {Promise<void>} [pending] Resolves when it has settled.
@@ -66,7 +70,7 @@ export class Recorder {
         const entry = perform && this.#entries.get(perform)
         try {
           this.inverter?.follow(action, before, Boolean(entry))
-          if (entry) this.#commit(entry, action, before)
+          if (entry) this.#commit(entry, action, before, this.committed())
         } finally {
           before = this.committed()
         }
@@ -81,12 +85,23 @@ export class Recorder {
     return this.host ? this.host.committed() : this.#node.getState()
   }
 
+  /** @param {Entry} entry */
+  realInverseOf(entry) {
+    if (entry.effect) entry.inverse = this.#invert(entry.effect.action, entry.effect.before)
+    entry.effect = undefined
+    return entry.inverse
+  }
+
   /**
    * The real inverse, or else the predicted one.
    * @param {Entry} entry
    */
-  inverseOf({ inverse, prediction }) {
-    return inverse ?? (prediction && this.#invert(prediction.action, prediction.before))
+  inverseOf(entry) {
+    const { prediction } = entry
+    return (
+      this.realInverseOf(entry) ??
+      (prediction && this.#invert(prediction.action, prediction.before))
+    )
   }
 
   /**
@@ -164,18 +179,22 @@ export class Recorder {
     ]
   }
 
-  /** @type {(entry: Entry, action: unknown, state: unknown) => void} */
-  #commit(entry, action, state) {
+  /** @type {(entry: Entry, action: unknown, before: unknown, after?: unknown) => void} */
+  #commit(entry, action, before, after = before) {
     entry.prediction = undefined
     for (const step of entry.redos ?? []) remove(this.#steps.undone, step)
-    entry.inverse = this.#invert(action, state)
+    entry.effect = { action, before }
+    const canWait = after !== before && this.inverter?.canWait(action, before)
+    if (!canWait) this.realInverseOf(entry)
   }
 
   /** @type {(step: Step, entry: Entry) => void} */
   settle(step, entry) {
     entry.pending = entry.prediction = entry.redos = undefined
     this.unsettled.delete(entry)
-    if (!entry.inverse) step.delete(entry)
+    // A step can have any number of entries, and each would keep a state.
+    if (step.size > 1) this.realInverseOf(entry)
+    if (!entry.inverse && !entry.effect) step.delete(entry)
     if (step.size === 0)
       for (const stack of [this.#steps.done, this.#steps.undone]) remove(stack, step)
     this.#notify()

@@ -87,7 +87,7 @@ export class Reverser {
   /** @type {(entry: Entry, opposite: Step) => Perform} */
   #reverseOne(entry, opposite) {
     const recorder = this.#recorder
-    const { inverse, pending, optimistic } = entry
+    const [{ pending, optimistic }, inverse] = [entry, recorder.realInverseOf(entry)]
     if (inverse) return recorder.record(opposite, inverse, { optimistic }, originOf([entry]))
     if (entry.timeout) return Promise.reject(entry.timeout)
     // A change that has no effect here may have one on the judge.
@@ -95,7 +95,7 @@ export class Reverser {
     const predicted = recorder.inverseOf(entry) ?? empty
     if (!predicted) return pending?.then(() => this.#reverseOne(entry, opposite))
     const sendAs = pending?.then(() =>
-      entry.timeout ? Promise.reject(entry.timeout) : entry.inverse,
+      entry.timeout ? Promise.reject(entry.timeout) : recorder.realInverseOf(entry),
     )
     return recorder.record(opposite, predicted, { optimistic, sendAs }, originOf([entry]))
   }

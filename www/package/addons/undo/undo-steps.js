@@ -7,8 +7,8 @@
  * Whether undoing this may change anything.
  * @param {Entry} entry
  */
-export const counts = ({ inverse, pending, isReplaced }) =>
-  Boolean(inverse || (pending && !isReplaced))
+export const counts = ({ inverse, effect, pending, isReplaced }) =>
+  Boolean(inverse || effect || (pending && !isReplaced))
 
 /** @param {Step[]} stack */
 export const lastOf = (stack) => stack.findLast((step) => [...step].some(counts))
@@ -56,10 +56,10 @@ export class Steps {
    * Returns the step of a new perform, and whether that perform starts a step that others may join.
    * @param {string} kind Only performs of one kind share a step outside a group.
    * @param {number} pause The step ends after this many ms without a perform.
+   * @param {number} now
    * @returns {[step: Step, isFirstOfMany: boolean]}
    */
-  next(kind, pause) {
-    const now = performance.now()
+  next(kind, pause, now) {
     const continues = !this.#group && kind === this.#burst.kind && now < this.#burst.until
     this.#burst = { step: continues ? this.#burst.step : undefined, kind, until: now + pause }
     const open = this.#group ?? this.#burst

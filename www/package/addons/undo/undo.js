@@ -37,7 +37,7 @@ const allOrAny = async (performs) => {
  * @param {Node<any, any>} node
  * @param {Options} options
  */
-export const createUndo = (node, { invert, onFailure, limit = 100, pause = 0 }) => {
+export const createUndo = (node, { invert, onFailure, timeOfWork, limit = 100, pause = 0 }) => {
   checkFunction('invert', invert)
   if (typeof pause !== 'number' || !(pause >= 0))
     throw invalid(`\`pause\` must be 0 or more ms, and is ${describe(pause)}`)
@@ -84,7 +84,8 @@ export const createUndo = (node, { invert, onFailure, limit = 100, pause = 0 }) 
       const isGesture = options.latest !== undefined
       const isTyping = String(options.latest).startsWith(TYPING)
       const gap = isTyping ? Math.max(pause, TYPING_PAUSE) : pause
-      const [step, isFirstOfMany] = steps.next(JSON.stringify([name, options.latest]), gap)
+      const time = timeOfWork?.() ?? performance.now()
+      const [step, isFirstOfMany] = steps.next(JSON.stringify([name, options.latest]), gap, time)
       // One perform cannot belong to two steps.
       if (isFirstOfMany && isGesture) options.combine = () => null
       const origin = { redos: [...steps.undone], isGesture, isTyping }

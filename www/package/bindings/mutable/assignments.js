@@ -11,6 +11,9 @@ import { toData } from '../../sync/data/without-proxies.js'
 /** @param {Branch} branch */
 const isInList = ({ parent }) => Boolean(parent?.isList)
 
+/** Stands for the app's own cyclic object, which the document would freeze. */
+const createCycle = (cycle = {}) => Object.assign(cycle, { '…': cycle })
+
 export class Assignments {
   #state
   /**
@@ -97,7 +100,7 @@ export class Assignments {
     const origin = this.#state.reactivity.wrap(value)
     const isCycle = path.some((outer) => outer.origin === origin && this.#drafts.has(outer))
     // The engine reports a cycle, and data that is too deep.
-    if (isCycle || path.length > MAX_DEPTH) return value
+    if (isCycle || path.length > MAX_DEPTH) return createCycle()
     const contents = shallowCopy(origin)
     const copy = new Branch(contents, shallowCopy(contents))
     this.#waitForHandler()

@@ -21,11 +21,6 @@ export class Branch {
    * @type {Set<any> | undefined}
    */
   #changed
-  /**
-   * A private copy of a list's data, because the app may sort `#data` in place.
-   * @type {unknown[] | undefined}
-   */
-  #items
   /** The place of a root: the document, or a branch where it was removed. */
   ownPlace = /** @type {Place | undefined} */ (undefined)
   /** @type {Branch | undefined} */ parent
@@ -70,7 +65,6 @@ export class Branch {
 
   set data(data) {
     this.#data = data
-    this.#items = undefined
   }
 
   /**
@@ -156,10 +150,10 @@ export class Branch {
       (key) => Object.is(dataOf(parts[key]), data[key]) && key in parts === key in data,
     )
     if (isSame) return data
-    const copy = this.isList ? (this.#items ??= parts.map(dataOf)) : { ...data }
+    const copy = this.isList ? [...data] : { ...data }
     for (const key of keys)
       if (Object.hasOwn(parts, key)) copy[key] = dataOf(parts[key])
       else delete copy[key]
-    return this.isList ? copy.slice() : copy
+    return copy
   }
 }

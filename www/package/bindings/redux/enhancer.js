@@ -4,8 +4,8 @@
 // pass: in the reducer. They are sent before any subscriber runs.
 import { isDevelopment } from '../../common/development.js'
 import { invalid } from '../../common/options.js'
-import { withDerived } from '../../sync/connection/derive.js'
-import { bindStore } from '../../sync/connection/store-binding.js'
+import { withDerived } from '../../sync/store/derive.js'
+import { bindStore } from '../../sync/store/store-binding.js'
 import { readParts, writeParts } from '../../sync/data/parts.js'
 import { checkRulePaths } from '../../sync/data/rule-paths.js'
 import { isEqual } from '../../sync/data/scope.js'
@@ -250,7 +250,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
         isShared(action) &&
         (!String(action.type).startsWith('@@') || changed.some((name) => keys.includes(name)))
       if (isSent || changed.length > 0)
-        binding.edit(before, after, String(action.type), isSent ? action : undefined)
+        binding.share(before, after, String(action.type), isSent ? action : undefined)
     }
   }
   const flush = () => {
@@ -262,7 +262,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
   const dispatch = (action) => {
     if (unsent.length > 0) flush()
     if (sharedChanged.match(action) || actionRejected.match(action))
-      updates.set(action, binding.connection.take())
+      updates.set(action, binding.connection.replica.take())
     dispatching = action
     try {
       return store.dispatch(action)

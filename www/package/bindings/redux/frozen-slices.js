@@ -1,6 +1,7 @@
 // Lets a Redux store take a frozen slice from its node without comparing the two (reconcile.js).
 // If the node has reduced the slice from the very object that the store shows, the store's own
 // reducer would have kept the same parts.
+import { freeze } from '../../common/freeze.js'
 import { isContainer } from '../../sync/data/values.js'
 
 /** @import { Slices } from '../../sync/data/values.js' */
@@ -9,12 +10,6 @@ import { isContainer } from '../../sync/data/values.js'
  * @property {unknown[]} origins What the store may be showing since the last comparison.
  * @property {WeakSet<object>} descendants The node's slice then, and all that was reduced from it.
  */
-
-/** @param {any} value */
-const freezeDeeply = (value) => {
-  if (isContainer(value) && !Object.isFrozen(value))
-    Object.values(Object.freeze(value)).forEach(freezeDeeply)
-}
 
 export class FrozenSlices {
   /** @type {Map<string, Lineage>} */
@@ -41,7 +36,7 @@ export class FrozenSlices {
   offer(key, shown, slice) {
     const lineage = this.#lineages.get(key)
     if (!lineage || !isContainer(slice)) return false
-    freezeDeeply(slice)
+    freeze(slice)
     const descends = lineage.descendants.has(slice) && lineage.origins.includes(shown)
     // The store is compared once more before it takes the slice.
     lineage.origins = descends ? [shown, slice] : [slice]

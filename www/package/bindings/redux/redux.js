@@ -1,4 +1,4 @@
 // The entry `conflux-wasm/redux`.
 export { actionRejected, confluxEnhancer, sharedChanged } from './enhancer.js'
 export { sharedOptions } from './redux-model.js'
-export { invertSync } from '../../sync/node/node-options.js'
+export { invertSync } from '../../sync/node/invert-changes.js'

@@ -4,8 +4,8 @@
 import { isDevelopment } from '../../common/development.js'
 import { fail, reportUnhandled } from '../../common/errors.js'
 import { invalid } from '../../common/options.js'
-import { withDerived } from '../../sync/connection/derive.js'
-import { bindStore } from '../../sync/connection/store-binding.js'
+import { withDerived } from '../../sync/store/derive.js'
+import { bindStore } from '../../sync/store/store-binding.js'
 import { partsOf, readParts, rulesOf, writeParts } from '../../sync/data/parts.js'
 import { checkRulePaths } from '../../sync/data/rule-paths.js'
 import { isEqual } from '../../sync/data/scope.js'
@@ -25,7 +25,7 @@ import {
 /** @import { Model } from '../../sync/node/node-options.js' */
 /** @import { Api } from './zustand-middleware.js' */
 
-export { invertSync } from '../../sync/node/node-options.js'
+export { invertSync } from '../../sync/node/invert-changes.js'
 
 /**
  * - `set`: the app has called `set`.
@@ -167,9 +167,9 @@ export const shared =
       const names = changed.map(({ name }) => name)
       const changedPaths = names.filter((name) => !keys.includes(name))
       if (why?.kind === 'operation')
-        return binding.edit(before, after, `${why.action?.type}`, why.action)
+        return binding.share(before, after, `${why.action?.type}`, why.action)
       if (changed.length === 0 || why?.kind === 'ignored') return
-      if (why?.kind === 'hydration' && connection.closed) return
+      if (why?.kind === 'hydration' && connection.replica.closed) return
       if (why?.kind === 'load' || why?.kind === 'hydration') {
         const isHydration = why.kind === 'hydration'
         // Persisted keys stay, also in the old storage, until the app has imported them.
@@ -180,7 +180,7 @@ export const shared =
       if (why) {
         const key = names.find((name) => keys.includes(name))
         if (key) throw refuseSet(key, previous)
-        return binding.edit(before, after, why.label ?? SET)
+        return binding.share(before, after, why.label ?? SET)
       }
       const lost = changed.find(({ name, scope }) => !isEqual(before[name], after[name], scope))
       if (!lost) return
@@ -277,7 +277,7 @@ export const shared =
     }
     /** @param {Action} label */
     const update = (label) =>
-      show(writeParts(parts, get(), binding.connection.take()), get(), label)
+      show(writeParts(parts, get(), binding.connection.replica.take()), get(), label)
     const binding = bindStore(
       conflux,
       options,

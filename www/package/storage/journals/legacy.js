@@ -2,7 +2,7 @@
 // queues.
 import { toBytes } from '../../common/byte-text.js'
 import { joined } from '../../common/channel.js'
-import { fail } from '../../common/errors.js'
+import { fail, nameOfCall } from '../../common/errors.js'
 import { tryLock } from '../../common/web-lock.js'
 import { claim } from '../indexeddb.js'
 import { migratePerform } from './migration.js'
@@ -80,7 +80,7 @@ const complete = (host, { user, version, performs, isSent }, isClaimed) =>
       if (isSent || !isClaimed)
         throw fail(
           'OUTCOME_UNKNOWN',
-          `the page closed while it was sending \`${name}\`: it may have taken effect`,
+          `the page closed while it was sending ${nameOfCall(name)}: it may have taken effect`,
         )
       const why =
         user === null
@@ -89,7 +89,10 @@ const complete = (host, { user, version, performs, isSent }, isClaimed) =>
             ? 'it has expired'
             : host.tickets.hasSeries(name, latest) && 'this page has a newer value'
       if (why)
-        throw fail('NOT_SENT', `the page closed before it could send \`${name}\`, and ${why}`)
+        throw fail(
+          'NOT_SENT',
+          `the page closed before it could send ${nameOfCall(name)}, and ${why}`,
+        )
       const call = migratePerform(host, { name, args, version })
       if (call) await host.node.perform(...call, { timeout })
     } catch (/** @type {any} */ error) {

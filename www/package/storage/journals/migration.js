@@ -1,6 +1,6 @@
 // Converts the performs that an older version of the app has stored.
 import { decodeArgs, encodeArgs, keepUndefined, withNulls } from '../../common/args.js'
-import { fail, withApplied } from '../../common/errors.js'
+import { fail, nameOfCall, withApplied } from '../../common/errors.js'
 import { within } from '../database.js'
 
 /** @import { JournalHost } from '../../api/host.js' */
@@ -142,7 +142,7 @@ export const migratePerform = ({ options, migratePerform }, { name, args, versio
       throw new Error(`it must return [name, args] or null, and returned ${call}`)
     return [call[0], decodeArgs(encodeArgs(keepUndefined(call[1], args)))]
   } catch (/** @type {any} */ cause) {
-    const message = `\`migratePerform\` failed on \`${name}\` of version ${from}: ${cause?.message ?? cause}`
+    const message = `\`migratePerform\` failed on ${nameOfCall(name)} of version ${from}: ${cause?.message ?? cause}`
     // Its own page may have sent it.
     throw withApplied(Object.assign(fail('MIGRATION_FAILED', message), { cause }), true)
   }

@@ -1,5 +1,5 @@
 // Stored work that a node finds and must not send, because it may be another user's.
-import { fail } from '../../common/errors.js'
+import { fail, nameOfCall } from '../../common/errors.js'
 import { removeTail } from './tails.js'
 
 /** @import { JournalHost } from '../../api/host.js' */
@@ -22,7 +22,7 @@ export const keepForOwner = ({ refuse }, user, { header, tail, database }, calls
     removeTail(tail)
     const code = tail?.mayReturn ? 'OUTCOME_UNKNOWN' : 'NOT_SENT'
     for (const { name, version } of calls) {
-      const why = `the page closed before it could send \`${name}\`, and its user is unknown`
+      const why = `the page closed before it could send ${nameOfCall(name)}, and its user is unknown`
       // The arguments may be private.
       refuse({ name, version, args: [], error: fail(code, why) })
     }

@@ -26,13 +26,13 @@
  */
 /** @typedef {(edits: unknown[]) => boolean} Fits Whether edits are small enough for one change. */
 /**
- * @typedef {object} Dispatch
- * @property {Slices} before The store's parts before the dispatch.
+ * @typedef {object} Update One update of a document or store by its app.
+ * @property {Slices} before The shared parts.
  * @property {Slices} after
  * @property {string} label
- * @property {Slices[]} [between] The intermediate states, if it stands for several dispatches.
- * @property {boolean} [isStaged] It has a document's staged writes. Such dispatches in a row are
- *   joined, so that their states do not stay in memory.
+ * @property {Slices[]} [between] The intermediate states, if it stands for several updates.
+ * @property {boolean} [isStaged] It has a document's staged writes. Such updates in a row are joined,
+ *   so that their states do not stay in memory.
  * @property {boolean} [isImport] It adds data that a device has saved.
  * @property {{ onSettled(isApplied: boolean): void }[]} [forms] The forms that it saves. Such a
  *   change is never typing, and all of its edits that find no item are reported.
@@ -58,6 +58,11 @@ export const CHANGE = '@@conflux/change'
 export const UNDO = '@@conflux/undo'
 /** The label of a change with data that a device has loaded. It cannot be undone. */
 export const LOAD = '@@conflux/load'
+/** The label of a change that adds a device's data to the shared data. */
+export const ADD = '@@conflux/add'
+
+/** @param {any} action */
+export const hasEdits = (action) => action?.type === CHANGE && Array.isArray(action.edits)
 
 /**
  * The size of a change, or a part of one, as it is sent.
@@ -66,20 +71,13 @@ export const LOAD = '@@conflux/load'
 export const jsonBytes = (value) => new TextEncoder().encode(JSON.stringify(value)).length
 
 /**
- * Removes the prefix `doc.` from the paths in a message, because the app does not use it.
- * @param {string} message
- */
-export const withAppPaths = (message) => message.replace(/(['`])doc\./g, '$1')
-
-/**
- * Runs a step, and removes the prefix `doc.` from the paths in any error that it throws.
+ * Runs a step that fails only for a bug in the app. It throws a TypeError then, which a server logs.
  * @type {<T>(step: () => T) => T}
  */
-export const inAppTerms = (step) => {
+export const asTypeError = (step) => {
   try {
     return step()
   } catch (/** @type {any} */ error) {
-    // A TypeError, so that a server reports it as a bug.
-    throw Object.assign(new TypeError(withAppPaths(error.message)), { code: error.code })
+    throw Object.assign(new TypeError(error.message), { code: error.code })
   }
 }

@@ -83,7 +83,7 @@ class PathConverter {
   /** @type {WeakMap<object, unknown>} */
   #valueOf = new WeakMap()
   /**
-   * Maps the JSON of a long list to a private copy of the list, which the app cannot sort in place.
+   * Maps the JSON of a store's long list to a private copy, which the app cannot sort in place.
    * @type {WeakMap<object, unknown[]>}
    */
   #itemsOf = new WeakMap()
@@ -132,7 +132,7 @@ class PathConverter {
   #remember(value, json) {
     if (Object(value) === value) this.#jsonOf.set(value, json)
     if (isContainer(json)) this.#valueOf.set(json, value)
-    if (this.#hasInner && Array.isArray(value) && value.length >= LARGE)
+    if (this.#hasInner && Array.isArray(value) && value.length >= LARGE && !Object.isFrozen(value))
       this.#itemsOf.set(json, [...value])
   }
 

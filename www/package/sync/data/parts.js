@@ -10,7 +10,7 @@ import { getIn, isPlain, setIn } from './values.js'
  */
 
 /** @type {(option: string, names: unknown) => string[][]} */
-const parsePaths = (option, names) => {
+export const parsePaths = (option, names) => {
   if (!Array.isArray(names))
     throw invalid(`\`${option}\` must be an array of paths, such as ['notes.items']`)
   return names.map((name) => {
@@ -20,6 +20,14 @@ const parsePaths = (option, names) => {
     return path
   })
 }
+
+/** @param {unknown} local The option: patterns, or an object with the default value for each. */
+export const localPatterns = (local) =>
+  parsePaths('local', isPlain(local) ? Object.keys(local) : local).map((path) => {
+    if (path.at(-1) === '*')
+      throw invalid(`\`local\` has \`${path.join('.')}\`, which is not a property`)
+    return { path, value: getIn(local, [path.join('.')]) }
+  })
 
 /** @type {(path: string[], prefix: string[]) => boolean} */
 const startsWith = (path, prefix) => prefix.every((key, i) => key === path[i] || path[i] === '*')
@@ -53,16 +61,13 @@ export const rulesOf = (merge, sync) => {
  * All shared parts of a state.
  * @param {string[]} keys The keys that are shared by actions.
  * @param {unknown} [sync]
- * @param {unknown} [local] Patterns, or an object with the default value for each.
+ * @param {unknown} [local]
  * @param {Rules} [rules]
  * @returns {Part[]}
  */
 export const partsOf = (keys, sync = [], local = [], rules = {}) => {
   const paths = parsePaths('sync', sync)
-  const patterns = parsePaths('local', isPlain(local) ? Object.keys(local) : local).map((path) => ({
-    path,
-    value: getIn(local, [path.join('.')]),
-  }))
+  const patterns = localPatterns(local)
   for (const path of paths) {
     const name = path.join('.')
     if (path.includes('*'))
@@ -75,7 +80,7 @@ export const partsOf = (keys, sync = [], local = [], rules = {}) => {
   }
   for (const { path } of patterns) {
     const isInside = paths.some((synced) => path.length > synced.length && startsWith(path, synced))
-    if (!isInside || path.at(-1) === '*')
+    if (!isInside)
       throw invalid(
         `\`local\` has \`${path.join('.')}\`, which is not a property inside a path of \`sync\``,
       )

@@ -1,7 +1,7 @@
 // A position in synced data: its path, and the patterns of `local` and `merge` that apply below it.
 import { fail } from '../../common/errors.js'
 import { spend } from '../../common/work.js'
-import { MAX_DEPTH, isPlain, isSameKind, own } from './values.js'
+import { MAX_DEPTH, META, isPlain, isSameKind, own } from './values.js'
 
 /** @import { MergeRule } from '../../types/stores.js' */
 /**
@@ -34,22 +34,21 @@ const matches = ({ path }, key) => path[0] === '*' || path[0] === `${key}`
 
 /** @type {(patterns: Pattern[], key: string | number) => Pattern[]} */
 const below = (patterns, key) =>
-  patterns.length === 0
-    ? patterns
-    : patterns
-        .filter((pattern) => pattern.path.length > 1 && matches(pattern, key))
-        .map(({ path, value }) => ({ path: path.slice(1), value }))
+  patterns
+    .filter((pattern) => pattern.path.length > 1 && matches(pattern, key))
+    .map(({ path, value }) => ({ path: path.slice(1), value }))
 
 /** @type {(scope: Scope, key: string | number) => Scope} */
 export const enter = (scope, key) => {
   spend(10)
+  const { local, rules } = scope
   return {
     key,
     depth: scope.depth + 1,
     parent: scope,
-    local: below(scope.local, key),
-    rules: below(scope.rules, key),
-    rule: scope.rules.find((rule) => rule.path.length === 1 && matches(rule, key))?.value,
+    local: local.length > 0 ? below(local, key) : local,
+    rules: rules.length > 0 ? below(rules, key) : rules,
+    rule: rules.find((rule) => rule.path.length === 1 && matches(rule, key))?.value,
   }
 }
 
@@ -66,6 +65,13 @@ export const patternsOf = (values) =>
 
 /** @type {(scope: Scope) => string[]} */
 export const pathOf = ({ parent, key }) => (parent ? [...pathOf(parent), `${key}`] : [])
+
+/**
+ * The path as the app knows it. Only the root of a document has the rule `META`.
+ * @type {(scope: Scope) => string[]}
+ */
+export const appPathOf = ({ parent, key, rule }) =>
+  parent && rule !== META ? [...appPathOf(parent), `${key}`] : []
 
 /** @type {(scope: Scope, key: string) => boolean} */
 export const isLocal = ({ local }, key) =>
@@ -178,7 +184,7 @@ const STORE_JSON =
 export const cannotSync = (scope, what, remedy = STORE_JSON) =>
   fail(
     'NOT_JSON',
-    `\`${pathOf(scope).slice(0, 12).join('.')}\` is ${what}, which cannot be synced: ${remedy}`,
+    `\`${appPathOf(scope).slice(0, 12).join('.')}\` is ${what}, which cannot be synced: ${remedy}`,
   )
 
 /**

@@ -34,7 +34,7 @@ export const isSameKind = (a, b) => (Array.isArray(a) ? Array.isArray(b) : isPla
  * @type {(object: any, key: string) => any}
  */
 export const own = (object, key) =>
-  isPlain(object) && Object.hasOwn(object, key) ? object[key] : undefined
+  object && Object.hasOwn(object, key) && isPlain(object) ? object[key] : undefined
 
 /**
  * Maps the items of an array or the values of an object.
@@ -81,11 +81,13 @@ export const getIn = (state, path) => path.reduce(own, state)
  * @type {(state: any, path: string[], value: unknown) => any}
  */
 export const setIn = (state, path, value) => {
-  if (getIn(state, path) === value) return state
   if (path.length === 0) return value
   const [key, ...rest] = path
-  const next = { ...(isPlain(state) && state), [key]: setIn(own(state, key), rest, value) }
-  if (next[key] === undefined) delete next[key]
+  const old = own(state, key)
+  const part = setIn(old, rest, value)
+  if (part === old) return state
+  const next = { ...(isPlain(state) && state), [key]: part }
+  if (part === undefined) delete next[key]
   return next
 }
 

@@ -1,4 +1,5 @@
-// Turns what a Vue or Svelte app passes to a document into plain data.
+// Turns what an app passes to a document into plain data, which can be frozen.
+import { isDeeplyFrozen } from '../../common/freeze.js'
 import { MAX_DEPTH, isContainer, isSameKind, map } from './values.js'
 
 /** @import { differenceOf } from '../../common/difference.js' */
@@ -10,10 +11,18 @@ import { MAX_DEPTH, isContainer, isSameKind, map } from './values.js'
 export const DATA = /* @__PURE__ */ Symbol.for('conflux.data')
 
 /**
- * The objects that are known to contain no proxy.
- * @type {WeakSet<object>}
+ * Whether a list or object belongs to a framework's own state, which freezing would break. Solid and
+ * MobX mark theirs with a symbol. The proxies of Svelte and Immer throw for any new prototype.
+ * @param {any} value
  */
-const checked = /* @__PURE__ */ new WeakSet()
+const isReactive = (value) => {
+  try {
+    Object.setPrototypeOf(value, Object.getPrototypeOf(value))
+  } catch {
+    return true
+  }
+  return Object.getOwnPropertySymbols(value).length > 0
+}
 
 /**
  * A deep copy without proxies.
@@ -24,29 +33,30 @@ export const toData = (value, above = []) => {
   if (above.includes(value) || above.length > MAX_DEPTH) return value
   /** @param {unknown} part */
   const copy = (part) => toData(part, [...above, value])
+  if (value instanceof Date) return new Date(value)
   if (value instanceof Map) return new Map([...value].map(copy))
   if (value instanceof Set) return new Set([...value].map(copy))
   return isContainer(value) ? map(value, copy) : (value?.__v_raw ?? value)
 }
 
 /**
- * Replaces our proxies, and Vue's reactive objects, with their current data. `current` is the value
- * that is being replaced. With `compare`, the parts that `value` shares with `current` are skipped.
- * @type {(value: any, current?: any, compare?: typeof differenceOf, depth?: number) => any}
+ * Replaces our proxies, and the reactive objects of frameworks, with their current data. `current` is
+ * the value that is being replaced. With `compare`, the parts that `value` shares with it are skipped.
+ * @type {(value: any, current?: any, compare?: typeof differenceOf, above?: unknown[]) => any}
  */
-export const withoutProxies = (value, current, compare, depth = 0) => {
-  if (value?.[DATA] || value?.__v_isReactive) return toData(value)
+export const withoutProxies = (value, current, compare, above = []) => {
+  if (typeof value !== 'object' || !value || isDeeplyFrozen(value)) return value
+  if (value[DATA] || value.__v_raw) return toData(value)
   // The engine reports a cycle, and data that is too deep.
-  if (!isContainer(value) || checked.has(value) || depth > MAX_DEPTH) return value
-  checked.add(value)
-  const old = isSameKind(value, current) ? current : undefined
+  if (!isContainer(value) || above.includes(value) || above.length > MAX_DEPTH) return value
+  if (isReactive(value)) return toData(value)
+  const [old, path] = [isSameKind(value, current) ? current : undefined, [...above, value]]
   let result = value
   for (const [key, part] of (old && compare?.(old, value).added) ?? Object.entries(value)) {
-    const data = withoutProxies(part, old?.[key], compare, depth + 1)
+    const data = withoutProxies(part, old?.[key], compare, path)
     if (Object.is(data, part)) continue
     if (result === value) result = Array.isArray(value) ? [...value] : { ...value }
     result[key] = data
   }
-  if (result !== value) checked.delete(value)
   return result
 }

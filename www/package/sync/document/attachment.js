@@ -93,7 +93,7 @@ export class Attachment {
     const name = this.#name
     /** @type {Slices} */
     const dropped = {}
-    this.#document.edit((state) => {
+    this.#document.set((state) => {
       const values = this.#store.getState()
       /** @type {Slices | undefined} */
       let changes

@@ -3,11 +3,12 @@
 // options show that they are for the same user.
 import { call, fail } from '../../common/errors.js'
 import { jobs } from '../../common/finishing.js'
+import { freeze } from '../../common/freeze.js'
 import { badArgument, checkFunction, describe, invalid } from '../../common/options.js'
 import { INTERNALS, ON_ATTACH, TIMING } from '../../common/source.js'
 import { FUNCTION_OPTIONS } from '../data/document-options.js'
-import { withoutProxies } from '../data/without-proxies.js'
-import { clone, isContainer, isPlain } from '../data/values.js'
+import { toData, withoutProxies } from '../data/without-proxies.js'
+import { isContainer, isPlain } from '../data/values.js'
 import { Attachment } from './attachment.js'
 import { FIRST_STATUS, SharedDocument } from './shared-document.js'
 
@@ -61,13 +62,12 @@ const findDocument = (options, loadEngine) => {
 
 /** @type {(document: SharedDocument, state: Slices, keyOrChanges: unknown, value: unknown) => Slices} */
 const changesOf = ({ connection }, state, keyOrChanges, value) => {
+  const compare = connection?.compare
   /** @type {(update: unknown, current: unknown) => any} */
-  const resolve = (update, current) =>
-    withoutProxies(
-      typeof update === 'function' ? update(current) : update,
-      current,
-      connection?.compare,
-    )
+  const resolve = (update, current) => {
+    const value = typeof update === 'function' ? update(current) : update
+    return freeze(withoutProxies(value, current, compare), current, compare)
+  }
   if (typeof keyOrChanges === 'string')
     return { [keyOrChanges]: resolve(value, state[keyOrChanges]) }
   const changes = resolve(keyOrChanges, state)
@@ -113,10 +113,6 @@ export const createHandle = (options, loadEngine, checkRules) => {
       return () => (isOnServer ? async () => {} : document.retain(handle))
     },
   }
-  const collected = () => {
-    document.collect()
-    return document.connection
-  }
   const loaded = () => (isOnServer ? Promise.reject(onServer()) : document.loaded())
   const get = () => {
     jobs().onRead?.()
@@ -130,7 +126,7 @@ export const createHandle = (options, loadEngine, checkRules) => {
     /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
     set(keyOrChanges, value) {
       if (isOnServer) throw onServer()
-      document.edit((state) => changesOf(document, state, keyOrChanges, value))
+      document.set((state) => changesOf(document, state, keyOrChanges, value))
     },
     subscribe(callback) {
       if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
@@ -150,7 +146,7 @@ export const createHandle = (options, loadEngine, checkRules) => {
       const [args, how] = typeof rest[0] === 'number' ? [[], rest[0]] : rest
       const performing = isOnServer
         ? Promise.reject(onServer())
-        : document.perform(method, withoutProxies(args), how)
+        : document.perform(method, toData(args), how)
       if (!callback) return performing
       return void performing.then(
         (change) => call(callback, null, change),
@@ -159,7 +155,7 @@ export const createHandle = (options, loadEngine, checkRules) => {
     },
     async load(values) {
       if (!isPlain(values ?? {})) throw badArgument('load', 'an object with top-level keys', values)
-      const saved = clone(withoutProxies(values ?? {}))
+      const saved = toData(values ?? {})
       await loaded()
       return Boolean(await document.connection?.saved.load(saved))
     },
@@ -169,17 +165,10 @@ export const createHandle = (options, loadEngine, checkRules) => {
     },
     presence: document.presence,
     status: () => document.status,
-    undo: async () => collected()?.reverse('undo'),
-    redo: async () => collected()?.reverse('redo'),
+    undo: () => document.reverse('undo'),
+    redo: () => document.reverse('redo'),
     /** @type {(options?: { hold?: boolean }) => any} */
-    gesture(options) {
-      if (options?.hold) return document.hold()
-      const end = collected()?.gesture()
-      return () => {
-        document.collect()
-        end?.()
-      }
-    },
+    gesture: (options) => (options?.hold ? document.hold() : document.gesture()),
     attach(name, store, keys) {
       if (isOnServer) return () => {}
       Object(store)[ON_ATTACH]?.(shared, name)

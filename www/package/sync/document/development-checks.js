@@ -3,7 +3,6 @@
 import { recordsById } from '../data/item-identity.js'
 import { enter, isEqual, isLocal } from '../data/scope.js'
 import { isPlain } from '../data/values.js'
-import { MutationFinder } from './mutation-finder.js'
 
 /** @import { Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -32,8 +31,6 @@ export class DevelopmentChecks {
   #document
   #scope
   #warn
-  #mutations = new MutationFinder()
-  #isQueued = false
   /** @type {{ branch: Branch, root: Branch }[]} */ #unsavedWrites = []
   /** How many loads or remote changes the app's watchers may be reacting to. */
   #reactions = 0
@@ -50,7 +47,7 @@ export class DevelopmentChecks {
   }
 
   /** @type {(before: Slices, after: Slices) => void} */
-  edit(before, after) {
+  checkEdit(before, after) {
     const isOnStartup = globalThis.navigator?.userActivation?.hasBeenActive === false
     const path = this.#reactions > 0 || isOnStartup ? changedPath(before, after, this.#scope) : []
     if (path.length === 0) return
@@ -81,19 +78,6 @@ export class DevelopmentChecks {
   }
 
   /**
-   * Looks for mutations after the running event handler has ended. Until then, the handler may
-   * still fill in an object that it has passed to `set`.
-   */
-  afterHandler() {
-    if (this.#isQueued) return
-    this.#isQueued = true
-    queueMicrotask(() => {
-      this.#isQueued = false
-      this.findMutations()
-    })
-  }
-
-  /**
    * Vue or Svelte has written to an object that the app had taken out of the document. That is
    * fine if the handler puts it back, or if the app has deleted it.
    * @param {Branch} branch
@@ -110,17 +94,5 @@ export class DevelopmentChecks {
           'an edit was not saved, because its object was replaced by a copy, or has no `id` and was removed. Read the object from `useShared` again, for example by its `id`',
         )
     })
-  }
-
-  findMutations() {
-    for (const path of this.#mutations.check(this.#document.state)) {
-      let scope = this.#scope
-      const isShared = path.every((key) => !isLocal(scope, key) && (scope = enter(scope, key)))
-      if (isShared)
-        this.#warn(
-          `\`${path.join('.')}\` was mutated in place, so that change may not be saved or shared. Set a changed copy instead`,
-          `mutation ${path[0]}`,
-        )
-    }
   }
 }

@@ -1,38 +1,43 @@
-// Connects a document to the engine. A page loads this file, and all that it imports, on demand.
+// The layout of a document: connects it to a replica, and shows the base that base.js chooses. A page
+// loads this file, and all that it imports, on demand.
 import { afterEachInput } from '../../addons/text/field-input.js'
-import { isDevelopment } from '../../common/development.js'
-import { withApplied } from '../../common/errors.js'
 import { HEAD_START } from '../../common/channel.js'
-import { hostOf, progressOf } from '../../common/host-of.js'
+import { isDevelopment } from '../../common/development.js'
+import { differenceOf } from '../../common/difference.js'
+import { withApplied } from '../../common/errors.js'
+import { freeze } from '../../common/freeze.js'
 import { loginStamp } from '../../common/login.js'
 import { afterOthers } from '../../common/schedule.js'
 import { warnOnce } from '../../common/warn-once.js'
-import { Connection } from '../connection/connection.js'
-import { UNDO, withAppPaths } from '../data/change.js'
-import { Converter } from '../data/converter.js'
+import { CHANGE, UNDO } from '../data/change.js'
 import { withDefaults } from '../data/defaults.js'
-import { differenceOf } from '../../common/difference.js'
 import { FIXED_OPTIONS, passedOptions } from '../data/document-options.js'
-import { getIn, isContainer, pick } from '../data/values.js'
+import { getIn, isContainer, isPlain, pick } from '../data/values.js'
+import { movedItemsIn } from '../merge/global-items.js'
 import { checkDocument } from '../node/document-checks.js'
 import { userOf } from '../node/document-methods.js'
 import { documentModel, storedDefaults } from '../node/document-model.js'
-import { invertSync } from '../node/node-options.js'
+import { repairRoot } from '../node/judge.js'
+import { invertSync } from '../node/invert-changes.js'
+import { prefersNode } from '../replica/base.js'
+import { Replica } from '../replica/replica.js'
+import { idPathOf } from '../replica/text-access.js'
 import { DevelopmentChecks } from './development-checks.js'
 import { DocumentLoad } from './document-load.js'
 import { FormSaves } from './form-saves.js'
-import { ViewHandover } from './view-handover.js'
-import { sizeOfWrite } from './write-size.js'
+import { catchUp } from './late-start.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
+/** @import { NodeHost } from '../../api/host.js' */
 /** @import { HeadStart } from '../../common/channel.js' */
 /** @import { RejectedChange, SharedOptions, SharedStatus } from '../../types/shared.js' */
 /** @import * as undoEntry from '../../addons/undo/undo.js' */
-/** @import { Dropped } from '../data/change.js' */
+/** @import { Dropped, Freshness } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
-/** @import { UnsavedWork } from '../merge/unsaved-work.js' */
+/** @import { AuthoredValues } from '../merge/authored-values.js' */
 /** @import { StoreOptions } from '../node/node-options.js' */
-/** @import { Write } from './mutation-writer.js' */
+/** @import { Interim } from '../replica/base.js' */
+/** @import { Comparison, Layout } from '../replica/replica.js' */
 /** @import { ShownView } from './shown-view.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 /** @typedef {'dropped' | 'unconfirmed' | 'estimated'} Handback */
@@ -64,8 +69,6 @@ const nodeOptionsOf = (given, headStart) => {
 
 /** After this many ms, the app has probably forgotten to end a held gesture. */
 const LONG_HOLD = 30_000
-/** Caps the limit for staged writes, in bytes. Without it, sizing a cyclic value might never end. */
-const MAX_STAGED = 2 ** 24
 
 /**
  * The values that identify the user, but are not part of the document's key in create-shared.js:
@@ -96,12 +99,19 @@ export class DocumentConnection {
   #document
   #credentials
   #format
-  #connection
-  #warnOnce = warnOnce()
-  /** @type {(message: string, topic?: string) => void} */
-  #warn = (message, topic) => this.#warnOnce(withAppPaths(message), topic)
+  #warn = warnOnce()
   /** @type {DevelopmentChecks | undefined} */ checks
   /** @type {ReturnType<typeof setTimeout> | undefined} */ #holdTimer
+  /** @type {Freshness | undefined} That of the state at the start of a held gesture. */
+  #heldFreshness
+  /** @type {Slices | undefined} The stored state of a fetched view, once edits are based on it. */
+  #fetched
+  /** A node that has taken over from a first view never returns to one. */
+  #hasEndedView = false
+  /** @type {Slices | undefined} The node's data at the last comparison. */
+  #stored
+  /** @type {number | undefined} When the user did the work that late-start.js is repeating. */
+  time
   /** True during `refresh`, which shows the result of the page's own call, such as an undo. */
   #isRefreshing = false
   /** The number of pending performs of methods, whose results may differ from their predictions. */
@@ -113,14 +123,11 @@ export class DocumentConnection {
    * @type {WeakMap<object, any>}
    */
   #failed = new WeakMap()
-  #converter
   /** @type {(() => void) | undefined} */ #stopCollecting
   /** @type {SharedStatus['error']} */ #error = null
   #isOutdated = false
   /** The node has dropped a user's data, so it may lack a state although it has had one. */
   #wasEmptied = false
-  /** The estimated size of the staged writes since the last other edit. */
-  #stagedSize = 0
   /** `pending` in the last result of `status`. */
   #shownPending = 0
   /**
@@ -134,8 +141,8 @@ export class DocumentConnection {
    */
   progress = ''
   /**
-   * Lets `set` skip unchanged data when it looks for proxies. `set` gets the function here to keep
-   * it out of the code that loads before the first paint, when there is little data to skip.
+   * Lets `set` skip unchanged data. It gets the function here to keep it out of the code that loads
+   * before the first paint, when there is little data to skip.
    */
   compare = differenceOf
 
@@ -153,75 +160,92 @@ export class DocumentConnection {
       () => document.options,
       () => document.defaults,
     )
-    const notify = () => document.notify()
     this.#document = document
     this.#credentials = credentialsOf(document.options)
     this.#format = formatOf(document.options)
-    this.#converter = new Converter(model.parts)
-    if (isDevelopment())
-      this.checks = new DevelopmentChecks(document, model.parts[0].scope, this.#warn)
-    this.#connection = new Connection(
-      model,
-      {
-        read: () => ({ doc: document.state }),
-        defaults: () => ({ doc: {} }),
-        beforeFlush: () => document.buildStaged(),
-        changed: (commits) =>
-          this.#show(!this.#isRefreshing && (commits.length > 0 || this.#performs === 0)),
-        received: () => {
-          this.#endFirstView()
-          notify()
-        },
-        rejected: (change, error) => this.#reject(change, error),
-        warn: this.#warn,
-      },
-      false,
-    )
-    this.handover = new ViewHandover(document, this.#connection)
-    this.#readDefinition()
+    this.scope = model.parts[0].scope
+    if (isDevelopment()) this.checks = new DevelopmentChecks(document, this.scope, this.#warn)
+    this.replica = new Replica(model, this.#layout(), document.queue)
+    this.#readDefaults()
     /** @type {StoreOptions['undo']} */
     const undo = (node) =>
       createUndo(node, {
         ...document.options.undo,
         invert: invertSync,
         onFailure: (error, [, args]) => this.#failed.set(Object(error), args?.[0]),
+        timeOfWork: () => this.time,
       })
     const { view, ...options } = nodeOptionsOf(document.options, headStart)
     /** @type {StoreOptions['view']} */
     const viewOfRoom = view && ((_, ...rest) => view(this.committed(), ...rest))
-    this.#connection.open(conflux, { ...options, ...rules, view: viewOfRoom, undo })
-    this.node = /** @type {AnyNode} */ (this.#connection.node)
-    this.host = hostOf(this.node)
-    this.saved = new DocumentLoad(document, this.#connection, this.node)
-    this.forms = new FormSaves(document, this.#connection)
+    /** @type {AnyNode} */
+    this.node = this.replica.open(conflux, { ...options, ...rules, view: viewOfRoom, undo })
+    this.host = /** @type {NodeHost} */ (this.replica.host)
+    this.saved = new DocumentLoad(document, this.replica)
+    this.forms = new FormSaves(document, this)
+    this.#followStatus()
+    this.#collectInputs()
+  }
+
+  /** @returns {Layout} */
+  #layout() {
+    const document = this.#document
+    return {
+      read: () => ({ doc: document.state }),
+      defaults: () => ({ doc: {} }),
+      appPath: (path) => path.slice(1),
+      compare: ({ doc }) => this.#compareWith(doc),
+      context: () => ({
+        freshness: this.freshness,
+        ...(this.#fetched && { committed: this.#fetched }),
+        ...(this.host.hasPendingBesides('dispatch') && { prediction: this.replica.provisional() }),
+      }),
+      isPaused: () => Boolean(document.held || this.#fetched),
+      changed: (commits) =>
+        this.#show(!this.#isRefreshing && (commits.length > 0 || this.#performs === 0)),
+      rejected: (change, error) => this.#reject(change, error),
+      // The arguments are withheld if they may belong to another user.
+      storedAction: (name, args) =>
+        name === 'dispatch' ? (args[0] ?? {}) : { method: name, args },
+      ready: (receive) => receive(),
+      received: (update) => {
+        update()
+        this.#reviewBase()
+        document.notify()
+      },
+      warn: this.#warn,
+    }
+  }
+
+  #followStatus() {
+    const [document, { node, host, replica }] = [this.#document, this]
+    const notify = () => document.notify()
     /** @param {SharedStatus['error']} error */
     const stop = (error) => {
       this.#error ??= error
       this.forms.drop(error)
       notify()
     }
-    this.node.ready.catch(stop)
-    this.node.on('status', ({ phase, reason }) => {
+    node.ready.catch(stop)
+    node.on('status', ({ phase, reason }) => {
       this.progress = `${phase} ${reason}`
       // `read()` rejects with the error that explains the refusal. Listening for `error` instead
       // would silence the node's own warnings.
-      if (phase === 'refused' && !this.#error) this.node.read().catch(stop)
-      this.#endFirstView()
+      if (phase === 'refused' && !this.#error) node.read().catch(stop)
+      this.#reviewBase()
       notify()
     })
-    if (this.host) this.host.onUnsaved = this.#updatePending
-    else this.node.on('pending', notify)
-    this.node.on('outdated', () => {
+    node.on('outdated', () => {
       this.#isOutdated = true
       notify()
     })
-    this.host?.onAdmission(notify)
-    this.host?.onEmpty((keepsWork) => {
+    host.onPendingCount = this.#updatePending
+    host.onAdmission(notify)
+    host.onEmpty((keepsWork) => {
       this.#wasEmptied = true
-      if (!keepsWork && !this.#connection.closed) document.forgetUser()
+      if (!keepsWork && !replica.closed) document.forgetUser()
     })
-    this.#connection.undo?.subscribe(notify)
-    this.#collectInputs()
+    replica.undo?.subscribe(notify)
   }
 
   /** An attached store may notify only after a field's event, which is too late to merge its text. */
@@ -229,43 +253,53 @@ export class DocumentConnection {
     this.#stopCollecting = afterEachInput(() => this.#document.collect())
   }
 
-  /** Sends the edits so far, without waiting for the end of the handler. */
-  flush() {
-    this.#connection.flush()
+  /** Takes over the document's queue. */
+  start() {
+    catchUp(this.#document, this)
   }
 
-  /**
-   * Staged writes become one dispatch, and a change that is too large can be split only between
-   * dispatches. The estimate is rough, and a character has up to six bytes.
-   * @param {Write} write
-   */
-  canStage(write) {
-    if (!this.#connection.isLongHandler) return false
-    const limit = Math.min(this.host?.maxBytes ?? Infinity, MAX_STAGED) / 8
-    this.#stagedSize += sizeOfWrite(write, limit)
-    return this.#stagedSize < limit
+  /** How current the data is that the page shows. */
+  get freshness() {
+    return this.#heldFreshness ?? this.replica.freshness
   }
 
   /** @type {(before: Slices, after: Slices, isStaged?: boolean) => void} */
-  edit(before, after, isStaged) {
-    if (!isStaged) this.#stagedSize = 0
+  addEdit(before, after, isStaged) {
+    const document = this.#document
+    const isFirst = !document.queue.open
     // An attached store may notify after the handler's change is sent, which would split its step.
-    if (!this.#connection.hasUnsent) queueMicrotask(() => this.#document.collect())
-    const forms = this.forms.unsent.splice(0)
-    this.#connection.edit({ doc: before }, { doc: after }, 'set', undefined, { forms, isStaged })
+    if (isFirst && document.attachments.size > 0) queueMicrotask(() => document.collect())
+    const forms = this.forms.unsent.length > 0 ? this.forms.unsent.splice(0) : undefined
+    const edit = { before: { doc: before }, after: { doc: after }, label: 'set', forms, isStaged }
+    this.replica.addEdit(edit)
     // The edits may turn out to need no change.
-    queueMicrotask(this.#updatePending)
-    this.checks?.edit(before, after)
+    if (isFirst) queueMicrotask(this.#updatePending)
+    this.checks?.checkEdit(before, after)
   }
 
   /**
-   * Starts a perform. The caller must then call `refresh` to show its predicted result.
-   * @param {Call} call
+   * Reports edits that the page has not sent, because they no longer fit the value at `prefix`.
+   * @type {(prefix: string[], parts: Dropped[]) => void}
    */
+  reportDropped(prefix, parts) {
+    const dropped = parts.map(({ path, value }) => ({ path: ['doc', ...prefix, ...path], value }))
+    this.replica.reports.dropped({ type: CHANGE, label: 'set' }, dropped)
+  }
+
+  /**
+   * The paths of the items with this id that have come from another list.
+   * @param {string | number} id
+   */
+  pathsOfMoved(id) {
+    const items = movedItemsIn(this.replica.sender.writer.draft.root('doc'))
+    return items.map((item) => idPathOf(item).slice(1)).filter((it) => `${it.at(-1)}` === `${id}`)
+  }
+
+  /** @param {Call} call */
   perform(call) {
     const { method, args, options } = call
     const how = options === null || typeof options !== 'object' ? { timeout: options } : options
-    const performing = this.handover.predicting(() =>
+    const performing = this.#predictingOnView(() =>
       this.node.perform(method, args, { optimistic: true, ...how }),
     )
     const settle = () => afterOthers(() => this.#performs--)
@@ -274,7 +308,7 @@ export class DocumentConnection {
     performing.then(call.resolve, (error) => {
       this.#missInFirstView()
       this.refresh()
-      call.isStored = this.host?.isStored(error)
+      call.isStored = this.host.isStored(error)
       const [last, latest] = [this.#lastFailure, how.latest]
       const isSameSeries = latest !== undefined && last?.latest === latest
       if (isSameSeries && last?.call.method === method && last.error === error)
@@ -282,27 +316,70 @@ export class DocumentConnection {
       this.#lastFailure = { call, latest, error }
       call.reject(error)
     })
+    this.refresh()
+  }
+
+  /**
+   * Starts a perform, and shows its predicted result on a first view. The node's own prediction is
+   * based on the cached copy, or on the defaults.
+   * @type {<Result>(perform: () => Result) => Result}
+   */
+  #predictingOnView(perform) {
+    const [document, { model }] = [this.#document, this.replica]
+    const view = document.firstView
+    if (!view) return perform()
+    // Earlier performs are predicted now, so that the last method to run is the new one.
+    this.host.provisional()
+    /** @type {any} */
+    let changes
+    model.onPredict = (runOn) => {
+      try {
+        changes = runOn(document.state)
+      } catch {
+        // Only the judge's verdict counts.
+        changes = undefined
+      }
+    }
+    const result = perform()
+    this.host.provisional()
+    model.onPredict = undefined
+    if (!isPlain(changes) || document.firstView !== view) return result
+    if (!document.showFirst(view, changes)) view.isIncomplete = true
+    return result
   }
 
   refresh() {
     this.#isRefreshing = true
-    this.#connection.resync()
-    this.#endFirstView()
+    this.replica.resync()
+    this.#reviewBase()
     this.#isRefreshing = false
   }
 
-  /** Bases all further edits on the first view, if the page has fetched one. */
+  /** Bases all further edits on the first view, as on a cached copy, if the page has fetched one. */
   startFromView() {
-    const base = this.#document.firstView?.base
-    if (!base || this.#connection.standIn) return
-    this.flush()
-    this.#connection.startFrom(base.state)
+    const [state, { sender }] = [this.#document.firstView?.base?.state, this.replica]
+    if (!state || this.#fetched) return
+    this.#document.queue.flush()
+    this.#fetched = state
+    sender.first.choose('doc', state, undefined)
+    sender.writer.show(state, {})
+  }
+
+  /**
+   * Whether the node's state is a better base than this one.
+   * @param {Interim} interim
+   */
+  replaces(interim) {
+    if (this.#hasEndedView && 'index' in interim) return true
+    if (this.freshness === 'early') return false
+    const { pendingCount: pending, hasStoredWork } = this.host
+    return prefersNode(interim, { ...this.node.status(), pending, hasStoredWork })
   }
 
   /** Shows the node's state if that is due. It may equal the view, so no comparison would. */
-  #endFirstView() {
+  #reviewBase() {
     const view = this.#document.firstView
-    if (view && (this.handover.isDue(view) || this.#canReset(view))) this.#show(!this.#isRefreshing)
+    if (view && (this.replaces(view) || this.#canReset(view))) this.#show(!this.#isRefreshing)
   }
 
   /**
@@ -318,12 +395,58 @@ export class DocumentConnection {
     if (this.#document.firstView) this.#document.firstView.isIncomplete = true
   }
 
+  /**
+   * The node never gets a fetched view, so the result for one lacks the pending work.
+   * @type {(shown: Slices) => Comparison}
+   */
+  #compareWith(shown) {
+    const { replica } = this
+    const { model } = replica
+    const stored = this.#fetched ?? repairRoot(model, replica.provisional())[0]
+    if (replica.sender.writer.isLevel(stored, 'doc', shown)) return [{ doc: shown }, stored]
+    const state = withDefaults(stored, model.defaults)
+    // The page then shows the node's own objects, and needs no copies.
+    this.#stored = freeze(state.doc, this.#stored, differenceOf)
+    return [{ doc: replica.reconcile(model.parts[0], shown, state) }, stored]
+  }
+
+  /** @param {boolean} isRemote Whether a load or another user has caused the update. */
+  #show(isRemote) {
+    const [document, { replica }] = [this.#document, this]
+    const { interim, firstView: view } = document
+    if (replica.closed || document.held) return
+    /** @type {string[]} */
+    let kept = []
+    if (interim.source === 'defaults' || this.replaces(interim)) this.#endInterim()
+    else if (view && this.#fetched && this.#canReset(view)) view.isIncomplete = false
+    // Until a rendered view ends, the node provides only the keys that the server has not rendered.
+    else if (view && !this.#fetched && this.host.status.hasState) kept = [...view.keys]
+    else return
+    const take = () => freeze(replica.take().doc, document.state, differenceOf)
+    const show = () => document.show(() => ({ ...take(), ...pick(document.state, kept) }))
+    if (isRemote && this.checks) this.checks.watchReactions(show)
+    else show()
+  }
+
+  /** Shows the node's state instead of an interim one, however old it is. */
+  showOwnState() {
+    if (!this.replica.closed) this.#endInterim()
+    this.#show(false)
+  }
+
+  #endInterim() {
+    this.#hasEndedView ||= Boolean(this.#document.firstView)
+    this.#fetched = undefined
+    this.#document.endInterim()
+  }
+
   /** The committed state in the app's form: with defaults, and without bookkeeping. */
   committed() {
     const [stored, { initial }] = [this.node.getState(), this.#document]
     if (this.#committed?.stored === stored && this.#committed?.initial === initial)
       return this.#committed.state
-    const state = { ...initial, ...Object(this.host?.machine.hooks.plain?.(stored)) }
+    const plain = { ...initial, ...Object(this.host.machine.hooks.plain?.(stored)) }
+    const state = freeze(plain, this.#committed?.state, differenceOf)
     this.#committed = { stored, initial, state }
     return state
   }
@@ -332,29 +455,23 @@ export class DocumentConnection {
     if (this.forms.waiting.length > 0) await this.node.ready.catch(() => {})
     do {
       await this.node.settled()
-      await this.#connection.reporting
+      await this.replica.sender.reporting
       // A conflict is reported after its commit, and may make the page send a value again.
       await new Promise((resolve) => afterOthers(() => resolve(undefined)))
-    } while (this.host?.unsettled)
+    } while (this.host.performCount)
     // An undo that is dropped with its rejected change causes no event that updates the page.
-    this.#connection.update()
+    this.replica.update()
   }
 
-  get #unsaved() {
-    return this.host?.unsaved ?? this.node.status().pending
-  }
-
-  /** What the running handler adds to `pending`. Its edits may be folded into a pending change. */
-  get #pendingInHandler() {
-    return Number(this.#connection.hasUnsent && this.#unsaved === 0)
-  }
-
+  /** The running handler's edits count only on their own, because they may be folded. */
   get #pending() {
-    return this.#unsaved + this.#pendingInHandler + this.forms.waiting.length
+    return (
+      (this.host.pendingCount || Number(!this.#document.queue.isEmpty)) + this.forms.waiting.length
+    )
   }
 
   #updatePending = () => {
-    if (this.#connection.standIn) this.#endFirstView()
+    if (this.#fetched) this.#reviewBase()
     if (this.#pending !== this.#shownPending) this.#document.notify()
   }
 
@@ -365,79 +482,72 @@ export class DocumentConnection {
 
   updateDefaults() {
     checkDocument(this.#document.options)
-    this.#connection.flush()
-    this.#readDefinition()
+    this.#document.queue.flush()
+    this.#readDefaults()
     this.refresh()
   }
 
-  #readDefinition() {
-    const { defaults } = this.#document
-    const { model } = this.#connection
-    model.defaults = storedDefaults(model, defaults, this.#converter)
-    this.checks?.findMutations()
+  #readDefaults() {
+    const { model, converter } = this.replica
+    model.defaults = storedDefaults(model, this.#document.defaults, converter)
   }
 
   /** @param {'undo' | 'redo'} direction */
   async reverse(direction) {
-    if (this.#connection.isHeld) return
-    this.flush()
-    if (this.status()[direction === 'undo' ? 'canUndo' : 'canRedo']) this.#missInFirstView()
-    const reversing = this.#connection.undo?.[direction]()
+    const { undo } = this.replica
+    if (undo?.status()[direction === 'undo' ? 'canUndo' : 'canRedo']) this.#missInFirstView()
+    const reversing = undo?.[direction]()
     this.refresh()
     await reversing?.catch((error) => {
-      if (this.host?.isStored(error)) return
+      if (this.host.isStored(error)) return
       const edits = this.#failed.get(error)?.edits
       this.#reject({ type: direction, label: UNDO, edits }, error)
     })
   }
 
-  gesture() {
-    return this.#connection.gesture()
-  }
-
   hold() {
     const message = `a gesture has held the document for ${LONG_HOLD / 1000} s. Nothing is saved or updated until you call its \`end()\` or \`end.cancel()\``
     this.#holdTimer ??= setTimeout(this.#warn, LONG_HOLD, message)
-    this.#connection.hold()
+    this.#heldFreshness = this.freshness
   }
 
   resume() {
     clearTimeout(this.#holdTimer)
-    this.#holdTimer = undefined
-    // The gesture was canceled, or else `edit` would have taken its saves.
+    this.#holdTimer = this.#heldFreshness = undefined
+    // The gesture was canceled, or else `addEdit` would have taken its saves.
     for (const { onSettled } of this.forms.unsent.splice(0)) onSettled(false)
-    this.#connection.resume()
     this.refresh()
   }
 
   /** @returns {Partial<SharedStatus>} */
   status() {
-    const { connected, access } = progressOf(this.node)
-    const isDenied = this.host?.admission === null
-    const isEmpty = this.#wasEmptied && !this.host?.status.hasState
-    const handedBack = this.host?.handedBack.entries
-    const granted = access === 'judge' || !this.node.room ? 'write' : access
+    const { host, node } = this
+    const [{ access }, { connected, hasState }] = [host, host.status]
+    const isEmpty = this.#wasEmptied && !hasState
+    const handedBack = host.handedBack.entries
+    const granted = access === 'judge' || !node.room ? 'write' : access
     return {
-      hasState: this.#connection.freshness !== 'early' && !isEmpty,
-      ...this.host?.unsent,
-      ...(handedBack?.length && { handedBack }),
+      hasState: this.freshness !== 'early' && !isEmpty,
+      ...host.unsent,
+      ...(handedBack.length > 0 && { handedBack }),
       connected,
       pending: (this.#shownPending = this.#pending),
-      ...this.#connection.undo?.status(),
-      ...(isDenied
-        ? { user: null, access: 'denied', denial: this.host?.denial ?? null }
-        : { user: userOf(this.node), access: granted }),
+      ...this.replica.undo?.status(),
+      ...(host.admission === null
+        ? { user: null, access: 'denied', denial: host.denial ?? null }
+        : { user: userOf(host), access: granted }),
       outdated: this.#isOutdated,
       error: this.#error,
     }
   }
 
-  close() {
+  async close() {
     this.forms.close()
     this.#stopCollecting?.()
     // The node may stay for a while, to finish its pending changes.
     if (this.node.presence.all().some(({ isOwn }) => isOwn)) this.node.presence.set(null)
-    return this.#connection.close().then(() => this.saved.close())
+    await this.replica.close()
+    this.saved.copies.record.close()
   }
 
   isSameLogin() {
@@ -450,42 +560,11 @@ export class DocumentConnection {
    */
   reopen() {
     const credentials = credentialsOf(this.#document.options)
-    const isOpen =
-      credentials.every((it, i) => it === this.#credentials[i]) && this.#connection.reopen()
-    if (isOpen) this.#collectInputs()
-    return isOpen
-  }
-
-  /** @param {boolean} isRemote Whether a load or another user has caused the update. */
-  #show(isRemote) {
-    const [document, connection] = [this.#document, this.#connection]
-    if (connection.closed || connection.isHeld) return
-    const view = document.firstView
-    if (view && connection.standIn && !this.handover.isDue(view)) {
-      if (!this.#canReset(view)) return
-      view.isIncomplete = false
-      return document.show(() => connection.take().doc)
-    }
-    if (document.placeholder && !this.node?.status().hasState) return
-    // Until a first view ends, the node provides only the keys that the server has not rendered.
-    const stays = view && !this.handover.isDue(view)
-    if (!stays) this.#endPlaceholder()
-    const kept = stays ? [...view.keys] : []
-    const show = () =>
-      document.show(() => ({ ...connection.take().doc, ...pick(document.state, kept) }))
-    if (isRemote && this.checks) this.checks.watchReactions(show)
-    else show()
-  }
-
-  /** Shows the node's state instead of a placeholder, however old it is. */
-  showOwnState() {
-    if (!this.#connection.closed) this.#endPlaceholder()
-    this.#show(false)
-  }
-
-  #endPlaceholder() {
-    if (this.#document.firstView) this.handover.isDone = true
-    this.#document.placeholder = this.#connection.standIn = undefined
+    if (credentials.some((it, i) => it !== this.#credentials[i]) || !this.replica.reopen())
+      return false
+    this.#document.queue.send = this.replica.sender.send
+    this.#collectInputs()
+    return true
   }
 
   /**
@@ -493,7 +572,7 @@ export class DocumentConnection {
    * @param {string[]} path
    */
   #isInDefault([, key, item]) {
-    const value = getIn(withDefaults({}, this.#connection.model.defaults), ['doc', key])
+    const value = getIn(withDefaults({}, this.replica.model.defaults), ['doc', key])
     return item !== undefined && isContainer(value) && Object.keys(value).length > 0
   }
 
@@ -504,7 +583,7 @@ export class DocumentConnection {
   keep(error, { dropped, unconfirmed, method, args }) {
     const edits = unconfirmed ? { unconfirmed } : dropped?.length && { dropped }
     const work = method ? { method, args } : edits
-    if (work) this.host?.handedBack.add(withApplied(error), work)
+    if (work) this.host.handedBack.add(withApplied(error), work)
   }
 
   /**
@@ -512,11 +591,11 @@ export class DocumentConnection {
    * @type {(change: Action, error: any) => Partial<Record<Handback, Dropped[]>>}
    */
   #handBack({ label, edits = [], dropped, estimated }, error) {
-    const unsaved = /** @type {UnsavedWork} */ (this.#connection.unsaved)
+    const authored = /** @type {AuthoredValues} */ (this.replica.sender.writer.authored)
     /** @param {Dropped} entry */
-    const withRealIds = (entry) => ({ ...unsaved.complete(entry), value: entry.value })
+    const withRealIds = (entry) => ({ ...authored.complete(entry), value: entry.value })
     if (dropped || estimated) return { dropped, estimated: estimated?.map(withRealIds) }
-    const entries = label === UNDO ? unsaved.ofUndo(edits) : unsaved.ofFailure(edits)
+    const entries = label === UNDO ? authored.ofUndo(edits) : authored.ofFailure(edits)
     if (entries.length === 0) return {}
     return withApplied(error).applied === 'no' ? { dropped: entries } : { unconfirmed: entries }
   }
@@ -524,12 +603,11 @@ export class DocumentConnection {
   /** @type {(change: Action, error: any) => void} */
   #reject(change, error) {
     const { dropped, unconfirmed, estimated } = this.#handBack(change, error)
-    if (error.code !== 'REJECTED') error.message = withAppPaths(error.message)
     if (error.code === 'SYNC_CONFLICT' && dropped?.some(({ path }) => this.#isInDefault(path)))
       error.message += `. ${DIFFERENT_DEFAULTS}`
     this.#missInFirstView()
     // A node that has not caught up has nothing better than a fetched view.
-    if (this.#connection.standIn) this.#endFirstView()
+    if (this.#fetched) this.#reviewBase()
     else this.showOwnState()
     this.#document.reject(
       error,

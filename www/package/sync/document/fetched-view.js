@@ -3,9 +3,10 @@
 import { ShownView } from './shown-view.js'
 import { fail } from '../../common/errors.js'
 import { jobs } from '../../common/finishing.js'
+import { freeze } from '../../common/freeze.js'
 import { listen } from '../../common/listen.js'
 import { LOGIN_KEY, loginStamp } from '../../common/login.js'
-import { reconcile } from '../connection/reconcile.js'
+import { reconcile } from '../replica/reconcile.js'
 import { Converter } from '../data/converter.js'
 import { documentParts } from '../data/document-parts.js'
 import { isEqual } from '../data/scope.js'
@@ -43,7 +44,7 @@ const watchAccess = (document, view, login) => {
   const unlisten = listen([[globalThis, 'storage', ({ key }) => key === LOGIN_KEY && drop()]])
   const check = () => {
     const { status, connection } = document
-    if (login !== loginStamp() || status.access === 'denied' || connection?.host?.ending.wasDeleted)
+    if (login !== loginStamp() || status.access === 'denied' || connection?.host.ending.wasDeleted)
       drop()
     if (document.firstView === view) return
     document.listeners.delete(check)
@@ -60,7 +61,7 @@ export const showFirstView = (document, json, head) => {
   const values = toShown(document, state.doc)
   if (!values) return
   const view = new ShownView(document)
-  view.stored = { ...document.initial, ...pick(values, Object.keys(state.doc)) }
+  view.stored = freeze({ ...document.initial, ...pick(values, Object.keys(state.doc)) })
   view.base = { state, index }
   view.add(values, index)
   head.epoch = epoch

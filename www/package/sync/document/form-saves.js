@@ -6,18 +6,17 @@
 // value, because an app may pass each saved value as the next `from`.
 import { fail } from '../../common/errors.js'
 import { findValue, withValue } from '../data/app-path.js'
-import { withAppPaths } from '../data/change.js'
 import { enter } from '../data/scope.js'
 import { isPlain, pick } from '../data/values.js'
 import { isSame } from './attached-key.js'
 import { FormHistory } from './form-history.js'
 import { checkIds, completed, mergeForm } from './form-values.js'
 
-/** @import { Connection } from '../connection/connection.js' */
 /** @import { Found } from '../data/app-path.js' */
-/** @import { Dispatch } from '../data/change.js' */
+/** @import { Update } from '../data/change.js' */
 /** @import { Id } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
+/** @import { DocumentConnection } from './document-connection.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 /**
  * @typedef {object} Form One call of `saveChanges`.
@@ -25,8 +24,6 @@ import { checkIds, completed, mergeForm } from './form-values.js'
  * @property {any} from
  * @property {any} to
  * @property {{ path: string[], value: unknown }} dropped What the app gets back if it is not sent.
- * @property {(getChanges: (state: Slices) => Slices) => void} set The `set` of the app's handle,
- *   which may be the result of `withFirstView`.
  */
 
 /** How many forms a page remembers. */
@@ -74,55 +71,50 @@ export class FormSaves {
   /**
    * The saves that are in the document's state, but that its connection has not taken yet. During a
    * held gesture, they stay until it ends.
-   * @type {NonNullable<Dispatch['forms']>}
+   * @type {NonNullable<Update['forms']>}
    */
   unsent = []
 
   /**
    * @param {SharedDocument} document
-   * @param {Connection} connection
+   * @param {DocumentConnection} connection
    */
   constructor(document, connection) {
     this.#document = document
     this.#connection = connection
-    this.#scope = connection.model.parts[0].scope
-  }
-
-  /**
-   * Saves a form with the document's next notification.
-   * @param {Form} form
-   */
-  enqueue(form) {
-    this.waiting.push(form)
-    this.#document.listeners.add(this.#update)
+    this.#scope = connection.scope
   }
 
   /** @param {Form} form */
   save(form) {
     this.#document.listeners.add(this.#update)
     // The engine knows of a move only once it is sent.
-    if (!findValue(this.#document.state, form.path, this.#scope)) this.#connection.flush()
+    if (!findValue(this.#document.state, form.path, this.#scope)) this.#document.queue.flush()
     try {
-      form.set((state) => this.#changesOf(form, state))
+      this.#document.set((state) => this.#changesOf(form, state))
     } catch (/** @type {any} */ error) {
-      error.message = withAppPaths(error.message)
       this.#document.reject(error, { dropped: [form.dropped] })
     }
   }
 
-  #update = () => {
+  /** Forgets the forms whose first value the document shows again. */
+  forgetOld() {
     const { state } = this.#document
     this.#histories = this.#histories.filter((history) => {
       const previous = history.found
       const found = (history.found = findValue(state, history.path, this.#scope, previous))
       return !found || found.value === previous?.value || !shows(found.value, history.from)
     })
+  }
+
+  #update = () => {
+    this.forgetOld()
     // Canceling a gesture must not discard a save that has waited from before it.
-    if (this.waiting.length === 0 || this.#connection.isHeld) return
+    if (this.waiting.length === 0 || this.#document.held) return
     for (const form of this.waiting.splice(0)) {
       this.save(form)
       // Two saves in one change would count as a replacement of the word that both have edited.
-      this.#connection.flush()
+      this.#document.queue.flush()
     }
     this.#document.notify()
   }
@@ -145,11 +137,7 @@ export class FormSaves {
     const to = completed(form.to, from, scope)
     if (isSame(from, to)) return {}
     const { value, dropped, isDeleted } = mergeForm({ from, to }, found, scope)
-    const prefix = ['doc', ...(found?.ids ?? path).map(String)]
-    this.#connection.report(
-      'set',
-      dropped.map((entry) => ({ ...entry, path: [...prefix, ...entry.path] })),
-    )
+    this.#connection.reportDropped((found?.ids ?? path).map(String), dropped)
     if (!found || isDeleted) return {}
 
     history.found = found

@@ -1,7 +1,7 @@
 // Merges a form's values into a document's. Both have the app's form, with dates and `local`
 // properties, and the three-way merge needs shared JSON.
 import { invalidArgument } from '../../common/options.js'
-import { reconcile } from '../connection/reconcile.js'
+import { reconcile } from '../replica/reconcile.js'
 import { Converter } from '../data/converter.js'
 import { enter, idName, idOf, isId, isLocal, kindOf, toShared } from '../data/scope.js'
 import { isContainer, isPlain, isSameKind, own } from '../data/values.js'

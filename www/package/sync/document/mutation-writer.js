@@ -4,6 +4,7 @@
 import { internalsOf } from '../../common/source.js'
 import { pick, shallowCopy } from '../data/values.js'
 import { DATA } from '../data/without-proxies.js'
+import { sizeOfWrite } from './write-size.js'
 
 /** @import { SharedSource } from '../../types/shared.js' */
 /** @import { Place } from '../data/item-identity.js' */
@@ -26,6 +27,8 @@ export const ABSENT = /* @__PURE__ */ Symbol()
 
 /** This many of a handler's writes are never staged, so most handlers need no staging at all. */
 const UNSTAGED = 20
+/** Caps the limit for staged writes, in bytes. Without it, sizing a cyclic value might never end. */
+const MAX_STAGED = 2 ** 24
 
 /**
  * The tree's data without its last write.
@@ -49,6 +52,8 @@ export class MutationWriter {
   #document
   /** The number of writes in the running handler. */
   #count = 0
+  /** The estimated size of the staged writes since the last other one. */
+  #size = 0
   /**
    * The top-level keys that have staged writes.
    * @type {Set<string>}
@@ -79,15 +84,29 @@ export class MutationWriter {
     if (this.#count++ === 0) queueMicrotask(() => this.#endHandler())
     // An attached store must show the write at once, and `undefined` must become the key's default.
     const mustSet = document?.attachments.has(key) || (branch === root && after(key) === undefined)
-    if (this.#count > UNSTAGED && !mustSet && document?.canStage(write)) {
+    if (this.#count > UNSTAGED && !mustSet && document && this.#canStage(document, write)) {
       this.#keys.add(key)
       return document.stage(this.#take)
     }
+    this.#size = 0
     // The write may be too large to be sent with the staged ones.
     if (this.hasStaged) document?.buildStaged(() => this.#take(dataBefore(write)))
     const data = root.data[key]
     // Pass the data in the form of a proxy, so that `set` does not search it for proxies.
     source.set(key, { [DATA]: () => data })
+  }
+
+  /**
+   * Staged writes become one edit, and a change that is too large can be split only between edits.
+   * The estimate is rough, and a character has up to six bytes.
+   * @type {(document: SharedDocument, write: Write) => boolean}
+   */
+  #canStage({ held, queue, connection, options }, write) {
+    if (held) return true
+    if ((queue.open?.edits.length ?? 0) < UNSTAGED) return false
+    const maxBytes = connection?.host.maxBytes ?? options.maxActionBytes ?? 2 ** 20
+    const limit = Math.min(maxBytes, MAX_STAGED) / 8
+    return (this.#size += sizeOfWrite(write, limit)) < limit
   }
 
   /**
@@ -110,7 +129,7 @@ export class MutationWriter {
   }
 
   #endHandler() {
-    this.#count = 0
+    this.#count = this.#size = 0
     // Vue does not trigger every write, such as `delete toRaw(card).note`.
     this.#document?.listeners.callPostponed()
     this.#document?.notify()

@@ -35,5 +35,5 @@ export const saveChanges = (shared, path, values) => {
   shared.set({})
   const [from, to] = [toData(values.from), toData(values.to)]
   const dropped = { path: steps.map(String), value: to }
-  document.save({ path: [...steps], from, to, dropped, set: shared.set })
+  document.save({ path: [...steps], from, to, dropped })
 }

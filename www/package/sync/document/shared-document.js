@@ -1,20 +1,23 @@
 // One document in one page: its state, and its connection while anybody uses it.
 //
-// | Phase     | The state is                         | An edit or perform |
-// | --------- | ------------------------------------ | ------------------ |
-// | `idle`    | the defaults, with the edits so far  | waits in memory    |
-// | `loading` | the same, until the engine has come  | waits in memory    |
-// | `open`    | the node's, with the defaults        | is sent            |
-// | `closed`  | the defaults, or the last state      | is rejected        |
+// | Phase     | The state is                        | The queue     |
+// | --------- | ----------------------------------- | ------------- |
+// | `idle`    | the interim state, with the edits   | is paused     |
+// | `loading` | the same, until the engine has come | is paused     |
+// | `open`    | what base.js chooses, with the work | is sent       |
+// | `closed`  | the defaults, or the last state     | takes nothing |
 //
 // A closed document's node finishes its pending changes in the background. If a component opens the
 // document again meanwhile, it takes that node back: a new one would not show those changes.
 import { asUnsent, call, fail, report, reportUnhandled } from '../../common/errors.js'
-import { withAppPaths } from '../data/change.js'
+import { jobs } from '../../common/finishing.js'
+import { freeze } from '../../common/freeze.js'
+import { loginStamp } from '../../common/login.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
-import { clone, pick } from '../data/values.js'
+import { pick } from '../data/values.js'
+import { withoutProxies } from '../data/without-proxies.js'
+import { WorkQueue } from '../replica/work-queue.js'
 import { DocumentListeners } from './document-listeners.js'
-import { EarlyWork } from './early-work.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Presence } from '../../types/index.js' */
@@ -26,10 +29,18 @@ import { EarlyWork } from './early-work.js'
 /** @import { Attachment } from './attachment.js' */
 /** @import { Call, DocumentConnection } from './document-connection.js' */
 /** @import { Form } from './form-saves.js' */
-/** @import { Write } from './mutation-writer.js' */
+/** @import { Interim } from '../replica/base.js' */
+/** @import { Task } from '../replica/work-queue.js' */
 /** @typedef {(document: SharedDocument, headStart?: HeadStart) => DocumentConnection} Connect */
 /** @typedef {(document: SharedDocument) => Promise<Connect | undefined>} LoadEngine */
 
+/**
+ * @typedef {{ base: Slices, end: HeldGesture }} Held A `hold` gesture, with the state at its start.
+ */
+/**
+ * @typedef {{ before: Slices, interim: Interim, held?: Held }} Context What the user saw when they
+ *   queued work.
+ */
 /**
  * @typedef {object} Handle One call of `createShared`.
  * @property {SharedOptions<any>} options
@@ -55,6 +66,12 @@ export const FIRST_STATUS = {
 
 /** @type {readonly never[]} */
 const NOBODY = []
+
+/** @type {Interim} */
+const DEFAULTS = { source: 'defaults' }
+
+/** In a page, this also changes with another tab's logout, even before its event has arrived. */
+const currentLogin = () => (globalThis.document ? loginStamp() : jobs().logouts)
 
 const closed = () => asUnsent(fail('CLOSED', 'the document is closed'))
 
@@ -85,7 +102,11 @@ export class SharedDocument {
    */
   #released
   /** @type {SharedStatus['error']} */ #error = null
-  /** @type {EarlyWork | undefined} */ #early
+  queue = new WorkQueue(() => this.buildStaged())
+  /** @type {unknown} The login during which the queue's waiting work began. */
+  #login
+  /** True while late-start.js takes the state through its earlier versions. */
+  #isCatchingUp = false
   /**
    * The presence that the app has set before the engine has loaded.
    * @type {any}
@@ -108,19 +129,13 @@ export class SharedDocument {
    * @type {Slices}
    */
   initial = {}
+  /** What `state` is based on until the node has something better. */
+  interim = DEFAULTS
   /**
-   * Set while `state` is a placeholder, which the page shows until the node has a better state. The
-   * placeholder is either a first view with the user's edits, or the last state
-   * from before a component released the document.
-   * @type {ShownView | 'last state' | undefined}
+   * Edits during this gesture join the queue only when it ends.
+   * @type {Held | undefined}
    */
-  placeholder
-  /**
-   * The running `hold` gesture, with the state at its start. Edits during the gesture reach the
-   * connection only when it ends.
-   * @type {{ base: Slices, end: HeldGesture } | undefined}
-   */
-  #held
+  held
   status = FIRST_STATUS
   /** @type {Map<string, Attachment>} */ attachments = new Map()
   listeners = new DocumentListeners()
@@ -141,12 +156,13 @@ export class SharedDocument {
   }
 
   get state() {
-    this.buildStaged()
+    if (this.#staged) this.buildStaged()
     return this.#state
   }
 
   set state(state) {
-    this.#state = state
+    const [old, compare] = [this.#state, this.connection?.compare]
+    this.#state = freeze(withoutProxies(state, old, compare), old, compare)
   }
 
   /**
@@ -159,7 +175,7 @@ export class SharedDocument {
     if (this.#phase === 'closed') this.#phase = 'idle'
     if (this.#users.size === 0) this.#handle = handle
     // A new handle may belong to another user.
-    if (!this.#isInUse) this.placeholder = undefined
+    if (!this.#isInUse) this.interim = DEFAULTS
     this.options = options
     this.addDefaults(defaultsOf(options.initial ?? {}))
   }
@@ -167,15 +183,16 @@ export class SharedDocument {
   /** @param {Defaults} defaults */
   addDefaults(defaults) {
     this.buildStaged()
-    const byPath = new Map(
-      [...this.defaults, ...defaults].map((it) => [JSON.stringify(it.path), it]),
-    )
-    this.defaults = [...byPath.values()]
-    this.initial = withDefaults({}, this.defaults)
+    const { state, initial } = this
+    const all = [...this.defaults, ...freeze(withoutProxies(defaults))]
+    this.defaults = [...new Map(all.map((it) => [JSON.stringify(it.path), it])).values()]
+    this.initial = freeze(withDefaults({}, this.defaults))
     const view = this.firstView
-    if (view?.stored) view.stored = withDefaults(view.stored, this.defaults)
-    const keepsState = this.connection || this.#held || this.placeholder
-    this.state = withDefaults(keepsState ? this.state : (this.#early?.state ?? {}), this.defaults)
+    if (view?.stored) view.stored = freeze(withDefaults(view.stored, this.defaults))
+    const keepsState = this.connection || this.held || this.interim !== DEFAULTS
+    /** @param {string} key */
+    const isKept = (key) => keepsState || (this.#hasWork && state[key] !== initial[key])
+    this.state = withDefaults(pick(state, Object.keys(state).filter(isKept)), this.defaults)
     this.#isRedefined = true
     queueMicrotask(() => this.#applyDefinition())
   }
@@ -223,7 +240,7 @@ export class SharedDocument {
     if (!released || released.handle.isClosed) return false
     if (!released.connection.fitsOptions() || !released.connection.reopen()) return false
     this.connection = released.connection
-    if (this.#held) this.connection.hold()
+    if (this.held) this.connection.hold()
     this.#phase = 'open'
     this.#attempt(() => this.connection?.updateDefaults())
     return true
@@ -237,24 +254,26 @@ export class SharedDocument {
     this.headStart = undefined
     this.#phase = 'idle'
     this.#connect = connect ?? this.#connect
-    if (connect && (this.#users.size > 0 || this.#early)) this.#attempt(() => this.#open(headStart))
+    if (connect && (this.#users.size > 0 || this.#hasWork))
+      this.#attempt(() => this.#open(headStart))
     if (!this.connection) headStart?.socket?.close()
   }
 
   /** @param {HeadStart} [headStart] */
   #open(headStart) {
-    this.buildStaged()
+    this.collect()
+    this.queue.flush()
     this.#phase = 'idle'
-    if (this.options.room && this.#early?.hasLoggedOut) {
-      this.#dropEarly(fail('NOT_SENT', 'the user logged out before Conflux had loaded'))
-    }
+    if (this.options.room && this.#hasWork && this.#login !== currentLogin())
+      this.#dropQueue(fail('NOT_SENT', 'the user logged out before Conflux had loaded'))
     this.connection = this.#connect?.(this, headStart)
     this.#phase = 'open'
-    const early = this.#early
-    this.#early = undefined
-    if (this.#held) this.connection?.hold()
-    if (this.connection) early?.send(this.connection, this.defaults)
-    this.connection?.startFromView()
+    this.#isCatchingUp = true
+    try {
+      this.connection?.start()
+    } finally {
+      this.#isCatchingUp = false
+    }
     if (this.#earlyPresence) call(this.presence.set, this.#earlyPresence)
     this.#earlyPresence = undefined
   }
@@ -270,7 +289,7 @@ export class SharedDocument {
     this.buildStaged()
     this.#phase = 'closed'
     this.#dropHeld()
-    if (this.#early) this.#dropEarly(this.#error ?? closed())
+    if (this.#hasWork) this.#dropQueue(this.#error ?? closed())
     const { connection, state, status } = this
     if (connection || user.handle.isClosed)
       this.#released = connection && { connection, handle: user.handle }
@@ -279,7 +298,7 @@ export class SharedDocument {
     // the component is shown again.
     if (connection?.isSameLogin() && status.hasState && !user.handle.isClosed) {
       this.state = state
-      this.placeholder = 'last state'
+      this.interim = { source: 'kept' }
     }
     this.notify()
     await closing
@@ -288,43 +307,70 @@ export class SharedDocument {
 
   /** Drops the state that a released document has kept. */
   forget() {
-    if (this.#isInUse || !this.placeholder) return
+    if (this.#isInUse || this.interim === DEFAULTS) return
     this.#disconnect()
     this.notify()
   }
 
   get #isInUse() {
-    return this.connection || this.#early || this.#held || this.firstView?.stored
+    return this.connection || this.#hasWork || this.held || this.firstView?.stored
+  }
+
+  /** The steps that wait for the engine, without the marks of gestures. */
+  get #waiting() {
+    /** @type {any[]} */
+    const steps = this.connection ? [] : this.queue.entries.flatMap((it) => [it.task, ...it.edits])
+    return steps.filter((step) => step?.after ?? step?.drop ?? step?.form)
+  }
+
+  get #hasWork() {
+    return this.#waiting.length > 0
   }
 
   /** Whether a first view would be of use. */
   get isWaitingForState() {
-    return this.#users.size > 0 && !this.placeholder && !this.status.hasState && !this.status.error
+    const { hasState, error } = this.status
+    return this.#users.size > 0 && this.interim === DEFAULTS && !hasState && !error
   }
 
   /** @param {Error} error Why the edits of the view are dropped, if no node has them yet. */
   dropFirstView(error) {
     this.#dropHeld()
     if (this.connection) this.connection.showOwnState()
-    else this.#dropEarly(error)
+    else this.#dropQueue(error)
     this.notify()
   }
 
   #disconnect() {
     const closing = this.connection?.close()
-    this.connection = undefined
-    this.placeholder = undefined
+    this.connection = this.queue.send = undefined
+    this.interim = DEFAULTS
     this.state = this.initial
     return closing
   }
 
+  /**
+   * Hands back all that waits for the engine.
+   * @param {any} error
+   */
+  #dropQueue(error) {
+    const [steps, { state }] = [this.#waiting, this]
+    this.#dropTasks(error)
+    this.queue.entries = []
+    this.queue.flush()
+    this.#disconnect()
+    /** @param {string} key */
+    const isEdited = (key) => steps.some(({ before, after }) => after && after[key] !== before[key])
+    const edited = defaultsOf(pick(state, Object.keys(state).filter(isEdited)))
+    const dropped = [...edited, ...steps.flatMap(({ form }) => form?.dropped ?? [])]
+    if (dropped.length > 0) this.reject(error, { dropped })
+  }
+
   /** @param {any} error */
-  #dropEarly(error) {
-    const early = this.#early
-    this.#early = this.placeholder = undefined
-    this.state = this.initial
-    early?.rejectPerforms(error)
-    if (early?.count) this.reject(error, { dropped: early.values })
+  #dropTasks(error) {
+    const { queue } = this
+    for (const { task } of queue.entries) task?.drop?.(asUnsent(error))
+    queue.entries = queue.entries.filter(({ task }) => !task?.drop)
   }
 
   /**
@@ -343,10 +389,9 @@ export class SharedDocument {
 
   /** @param {any} error */
   #fail(error) {
-    error.message = withAppPaths(error.message)
     this.#error = error
     report(error)
-    this.#early?.rejectPerforms(error)
+    this.#dropTasks(error)
     this.notify()
   }
 
@@ -367,7 +412,7 @@ export class SharedDocument {
     const error = fail('NOT_SENT', 'the user has changed')
     this.#dropHeld(error)
     this.connection?.forms.drop(error)
-    if (this.placeholder) this.connection?.showOwnState()
+    if (this.interim !== DEFAULTS) this.connection?.showOwnState()
   }
 
   /** @returns {Promise<AnyNode>} */
@@ -401,12 +446,34 @@ export class SharedDocument {
     this.#applyDefinition()
   }
 
+  /**
+   * Call this for work that has to wait for the engine.
+   * @type {(before?: Slices) => Context}
+   */
+  #noteWaiting(before = this.held?.base ?? this.state) {
+    if (this.queue.isEmpty) this.#login = currentLogin()
+    return { before, interim: this.interim, held: this.held }
+  }
+
+  /**
+   * Queues a call of the connection, after all edits so far.
+   * @type {(run: (connection: DocumentConnection) => void, drop?: Task['drop']) => void}
+   */
+  #addTask(run, drop) {
+    this.collect()
+    this.queue.flush()
+    if (!this.connection && (this.#error || this.#phase === 'closed'))
+      return drop?.(asUnsent(this.#error ?? closed()))
+    const context = !this.connection && this.#noteWaiting()
+    this.queue.addTask({ ...context, run: () => this.connection && run(this.connection), drop })
+    this.notify()
+  }
+
   /** @type {(method: string, args?: unknown[], options?: unknown) => Promise<unknown>} */
   perform(method, args, options) {
     this.#prepare()
-    this.collect()
     /** @type {Call} */
-    const request = { method, args: clone(args), options, resolve() {}, reject() {} }
+    const request = { method, args, options, resolve() {}, reject() {} }
     const performing = new Promise((resolve, reject) => Object.assign(request, { resolve, reject }))
     // With `onRejected`, the app need not catch the promise, as with a node's `rejected` listener.
     const { connection } = this
@@ -416,21 +483,37 @@ export class SharedDocument {
         this.reject(error, { method, args: args ?? [] }, connection)
       })
     if (this.firstView) this.firstView.isEdited = true
-    if (this.connection) this.connection.perform(request)
-    else if (this.#error || this.#phase === 'closed')
-      request.reject(asUnsent(this.#error ?? closed()))
-    else (this.#early ??= new EarlyWork()).perform(request)
-    this.connection?.refresh()
-    this.notify()
+    this.#addTask((connection) => connection.perform(request), request.reject)
     return performing
   }
 
-  /** @param {Form} form */
+  /** @param {'undo' | 'redo'} direction */
+  async reverse(direction) {
+    this.collect()
+    if (this.held || !(this.connection || this.#hasWork)) return
+    await new Promise((resolve) => this.#addTask((it) => resolve(it.reverse(direction)), resolve))
+  }
+
+  /** Starts a gesture, and returns a function that ends it. */
+  gesture() {
+    let end = () => {}
+    this.#addTask(({ replica }) => (end = replica.sender.gesture()))
+    return () => this.#addTask(() => end())
+  }
+
+  /**
+   * A save is a part of its handler's change.
+   * @param {Form} form
+   */
   save(form) {
     this.collect()
-    if (this.connection) this.connection.forms.save(form)
+    const run = () => this.connection?.forms.save(form)
+    if (this.connection) run()
     else if (this.#phase === 'closed') this.reject(closed(), { dropped: [form.dropped] })
-    else (this.#early ??= new EarlyWork()).save(form)
+    else
+      this.queue.addEdit(
+        /** @type {any} */ ({ ...this.#noteWaiting(), held: undefined, form, run }),
+      )
     this.notify()
   }
 
@@ -451,14 +534,9 @@ export class SharedDocument {
    * @param {(state: Slices) => Slices} getChanges Returns the top-level keys that change, with
    *   their new values.
    */
-  edit(getChanges) {
+  set(getChanges) {
     this.#prepare()
-    if (this.#apply(getChanges(this.state))) this.notify(true)
-  }
-
-  /** @param {Write} write */
-  canStage(write) {
-    return Boolean(this.#held || this.#early || this.connection?.canStage(write))
+    if (this.apply(getChanges(this.state))) this.notify(true)
   }
 
   /** @param {() => Slices} takeChanges Returns all staged writes of one tree. */
@@ -471,16 +549,15 @@ export class SharedDocument {
   /** Makes an edit of the staged writes. The app's listeners have been called for them. */
   buildStaged(takeChanges = this.#staged) {
     this.#staged = undefined
-    if (takeChanges && this.#apply(takeChanges(), true)) this.#notified[0] = this.#state
+    if (takeChanges && this.apply(takeChanges(), true)) this.#notified[0] = this.#state
   }
 
   /**
    * Returns whether the state has changed.
    * @type {(changes: Slices, isStaged?: boolean) => boolean}
    */
-  #apply(changes, isStaged = false) {
+  apply(changes, isStaged = false) {
     const before = this.state
-    this.connection?.checks?.afterHandler()
     if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return false
     if (this.#phase === 'closed') {
       this.reject(closed(), { dropped: defaultsOf(changes) })
@@ -488,14 +565,20 @@ export class SharedDocument {
     }
     if (this.firstView) this.firstView.isEdited = true
     this.state = withDefaults({ ...before, ...changes }, this.defaults)
-    if (!this.#held) this.#send(before, changes, isStaged)
+    if (!this.held) this.#addEdit(before, isStaged)
     return true
   }
 
-  /** @type {(before: Slices, changes: Slices, isStaged?: boolean) => void} */
-  #send(before, changes, isStaged) {
-    if (this.connection) this.connection.edit(before, this.state, isStaged)
-    else (this.#early ??= new EarlyWork()).edit(changes, this.placeholder && before, isStaged)
+  /** @type {(before: Slices, isStaged?: boolean) => void} */
+  #addEdit(before, isStaged) {
+    if (this.connection) this.connection.addEdit(before, this.state, isStaged)
+    else
+      this.queue.addEdit({
+        ...this.#noteWaiting(before),
+        after: this.state,
+        label: 'set',
+        isStaged,
+      })
   }
 
   /** Starts a gesture that neither sends nor receives changes, or joins the one that is running. */
@@ -503,10 +586,11 @@ export class SharedDocument {
     this.#prepare()
     this.collect()
     /** @param {boolean} isCommit */
-    const ending = (isCommit) => () => void (this.#held?.end === end && this.#endHeld(isCommit))
+    const ending = (isCommit) => () => void (this.held?.end === end && this.#endHeld(isCommit))
     /** @type {HeldGesture} */
     const end = Object.assign(ending(true), { cancel: ending(false) })
-    const held = (this.#held ??= { base: this.state, end })
+    this.queue.flush()
+    const held = (this.held ??= { base: this.state, end })
     this.connection?.hold()
     this.notify()
     return held.end
@@ -519,13 +603,13 @@ export class SharedDocument {
   #endHeld(isCommit) {
     this.collect()
     const { state } = this
-    const base = withDefaults(this.#held?.base ?? state, this.defaults)
+    const base = withDefaults(this.held?.base ?? state, this.defaults)
     const keys = Object.keys(state).filter((key) => state[key] !== base[key])
     const changes = keys.length > 0 && pick(state, keys)
-    this.#held = undefined
+    this.held = undefined
     if (!isCommit) this.state = base
-    else if (changes) this.#send(base, changes)
-    this.connection?.resume()
+    else if (changes) this.#addEdit(base)
+    this.#addTask((connection) => connection.resume())
     this.notify()
     return changes
   }
@@ -535,7 +619,7 @@ export class SharedDocument {
    * during a drag a list may contain a temporary item.
    */
   #dropHeld(error = closed()) {
-    const changes = this.#held && this.#endHeld(false)
+    const changes = this.held && this.#endHeld(false)
     if (changes) this.reject(error, { dropped: defaultsOf(changes) })
   }
 
@@ -548,8 +632,12 @@ export class SharedDocument {
     for (const attachment of this.attachments.values()) call(() => attachment.share())
   }
 
+  endInterim() {
+    this.interim = DEFAULTS
+  }
+
   get firstView() {
-    return this.placeholder === 'last state' ? undefined : this.placeholder
+    return 'index' in this.interim ? /** @type {ShownView} */ (this.interim) : undefined
   }
 
   /**
@@ -558,12 +646,12 @@ export class SharedDocument {
    * @type {(view: ShownView, values: Slices) => boolean}
    */
   showFirst(view, values) {
-    const held = this.#held
+    const held = this.held
     if (held && Object.keys(values).some((key) => held.base[key] !== this.state[key])) return false
     if (held) held.base = { ...held.base, ...values }
     // A handler's edits are sent as one difference, which must not include these values.
-    this.connection?.flush()
-    this.placeholder = view
+    this.queue.flush()
+    this.interim = view
     this.state = withDefaults({ ...this.state, ...values }, this.defaults)
     queueMicrotask(() => this.notify())
     return true
@@ -574,7 +662,6 @@ export class SharedDocument {
     this.collect()
     // The node orders the keys by their first edit, but the app expects the order of `initial`.
     this.state = withDefaults({ ...this.initial, ...take() }, this.defaults)
-    this.connection?.checks?.findMutations()
     this.notify()
   }
 
@@ -586,24 +673,26 @@ export class SharedDocument {
 
   /** @param {Event} event */
   #ask = (event) => {
-    if (this.state !== this.#held?.base || this.#early) event.preventDefault()
+    if (this.state !== this.held?.base || this.#hasWork) event.preventDefault()
   }
 
   notify(isEdit = false) {
+    if (this.#isCatchingUp) return
     this.buildStaged()
+    const pending = this.connection ? 0 : this.#waiting.length
     const status = {
       ...FIRST_STATUS,
-      pending: this.#early?.count ?? 0,
+      pending,
       ...this.connection?.status(),
       ...(this.#error && { error: this.#error }),
-      ...(this.#held && { canUndo: false, canRedo: false }),
+      ...(this.held && { canUndo: false, canRedo: false }),
     }
-    status.hasState ||= this.placeholder === 'last state' || Boolean(this.firstView?.stored)
-    if (this.#held) status.pending++
-    const waits = this.#early?.count || this.#held || this.connection?.forms.waiting.length
+    status.hasState ||= this.interim.source === 'kept' || this.interim.source === 'fetched'
+    if (this.held) status.pending++
+    const waits = pending || this.held || this.connection?.forms.waiting.length
     if (Boolean(waits) !== this.#asksBeforeLeaving) this.#askBeforeLeaving(Boolean(waits))
-    const isNew = Object.entries(status).some(([key, it]) => it !== Reflect.get(this.status, key))
-    if (isNew) this.status = status
+    for (const key in status)
+      if (Reflect.get(status, key) !== Reflect.get(this.status, key)) this.status = status
     const now = [
       this.state,
       this.status,
@@ -611,7 +700,7 @@ export class SharedDocument {
       this.#phase,
       this.defaults,
       this.connection?.progress,
-      this.connection?.host?.announced,
+      this.connection?.host.announced,
     ]
     if (now.every((value, i) => value === this.#notified[i])) return this.listeners.catchUp()
     this.#notified = now

@@ -1,5 +1,5 @@
 // A state from the server while a document shows it as its own. Every hook, edit and perform then
-// sees that state, with the user's work on it. view-handover.js ends it.
+// sees that state, with the user's work on it. base.js decides when it ends.
 
 /** @import { Slices } from '../data/values.js' */
 /** @import { SharedDocument } from './shared-document.js' */
@@ -31,6 +31,10 @@ export class ShownView {
   /** @param {SharedDocument} document */
   constructor(document) {
     this.#document = document
+  }
+
+  get source() {
+    return this.stored ? 'fetched' : 'rendered'
   }
 
   /**

@@ -35,6 +35,7 @@ export class Cell {
   /** @type {Cell | undefined} */ parent
   /** @type {any} */ #value
   /** @type {Ids} */ #ids
+  isList
   /** A child has changed since `#value` and `#ids` were made. */
   #isStale = false
   /** @type {Map<string, Cell> | undefined} */ #fields
@@ -74,15 +75,12 @@ export class Cell {
     this.key = key
     this.#value = value
     this.#ids = ids
+    this.isList = Array.isArray(value)
   }
 
   /** A new root cell with this cell's current value. */
   copy() {
     return new Cell(this.scope, this.key, this.value, this.ids)
-  }
-
-  get isList() {
-    return Array.isArray(this.#value)
   }
 
   /**
@@ -156,9 +154,12 @@ export class Cell {
 
   /** @returns {Id | undefined} */
   get #id() {
+    if (!this.isObject) return undefined
     const { scope } = this
-    const id = this.isObject && kindOf(scope) !== 'map' && this.field(idName(scope)).value
-    return isId(id) ? id : undefined
+    const name = idName(scope)
+    const field = this.#fields?.get(name)
+    const id = field ? field.value : own(this.#value, name)
+    return isId(id) && kindOf(scope) !== 'map' ? id : undefined
   }
 
   /** @returns {Path} */
@@ -320,6 +321,7 @@ export class Cell {
   set(value, ids) {
     this.#value = value
     this.#ids = ids
+    this.isList = Array.isArray(value)
     this.#isStale = false
     this.#fields = this.#items = this.#members = this.#fingerprint = undefined
     this.#clearScopes()
@@ -415,6 +417,7 @@ export class Cell {
       all.map(([key, { value }]) => [key, value]),
     )
     const changed = all.filter(([key, { ids }]) => ids !== own(this.#ids, key))
+    if (!this.#ids && changed.length === 0) return
     const ids = patchObject(
       this.#ids ?? {},
       changed.map(([key, { ids }]) => [key, ids || undefined]),

@@ -1,5 +1,5 @@
 // Turns the difference between two states of a store into edits.
-import { rememberKeys, scanObjects } from '../../common/difference.js'
+import { checkedDifference } from '../../common/difference.js'
 import { placesOf } from '../data/order.js'
 import {
   enter,
@@ -130,9 +130,7 @@ class Comparison {
 
   /** @type {(before: any, after: any, cell: Cell, scope: Scope) => void} */
   #compareObjects(before, after, cell, scope) {
-    // Refresh the remembered keys: the app may have added some after passing the object to `set`.
-    rememberKeys(after, Object.keys(after))
-    const { removed, added } = scanObjects(before, after)
+    const { removed, added } = checkedDifference(before, after)
     for (const key of new Set([...added.keys(), ...removed.keys()])) {
       if (!isLocal(scope, key))
         this.compare(own(before, key), own(after, key), cell.field(key), enterShared(scope, key))
@@ -194,10 +192,11 @@ class Comparison {
    */
   #compareItem(old, item, index, cell, list, isExchange) {
     if (old === item) return
-    const scope = enterItem(list, item, index)
+    const id = idOf(item, list)
+    const scope = enter(list, id ?? index)
     // A list must not contain `undefined`, so `toShared` throws `NOT_JSON`.
     if (item === undefined) toShared(item, scope)
-    const isSame = isSameKind(old, item) && [undefined, idOf(item, list)].includes(idOf(old, list))
+    const isSame = isSameKind(old, item) && [undefined, id].includes(idOf(old, list))
     if (isSame) this.compare(old, item, cell, scope)
     else this.#replace(item, cell, scope, isExchange ? fingerprint(cell.value) : undefined)
   }

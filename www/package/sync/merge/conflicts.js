@@ -5,7 +5,7 @@
 // - under `missed` otherwise, because apps without such a rule rely on getting no rejection.
 //
 // In a document, typing and additions inside any removed item are `dropped` too, so that their
-// author gets them back (unsaved-work.js).
+// author gets them back (authored-values.js).
 //
 // A page adds two hints to its edits, which the reducer and earlier releases ignore:
 // - `isInferred`: an item on the path has moved and has no id, which its key no longer shows after

@@ -185,8 +185,9 @@ export class Draft {
     let state = this.#state
     for (const [name, { value, ids }] of this.#roots) {
       state = setIn(state, name.split('.'), value)
-      state = setIn(state, [META, 'merge', 'ids', name], ids)
+      if (ids !== own(this.#meta.ids, name)) state = setIn(state, [META, 'merge', 'ids', name], ids)
     }
-    return setIn(state, [META, 'merge', 'texts'], this.texts)
+    const { texts } = this
+    return texts === this.#meta.texts ? state : setIn(state, [META, 'merge', 'texts'], texts)
   }
 }

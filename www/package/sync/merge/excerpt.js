@@ -1,6 +1,6 @@
 // Cuts a list of records down to the items that a change has touched and their neighbors, like the
 // hunks of a text diff. Comparing the excerpts gives the same edits as comparing the lists.
-import { scanLists } from '../../common/difference.js'
+import { checkedDifference } from '../../common/difference.js'
 import { isWhole } from '../data/scope.js'
 import { idKey } from './identity.js'
 
@@ -77,7 +77,7 @@ const indexesOf = (neighbors, sites) => {
  */
 export const excerptOf = (before, after, list, scope) => {
   if (!Array.isArray(before) || !Array.isArray(after) || !list.isKeyed || isWhole([], scope)) return
-  const difference = scanLists(before, after)
+  const difference = checkedDifference(before, after)
   const [removed, added] = [difference.removed, difference.added].map((it) => sitesOf(it, scope))
   if (!removed || !added) return
   const [oldSites, newSites] = [[...removed.values()], [...added.values()]]
@@ -85,8 +85,11 @@ export const excerptOf = (before, after, list, scope) => {
   if (gaps.length > 0 && list.read().withoutId > 0) return
 
   // After a reorder, keep more untouched neighbors than there are touched items. Then `placesOf`
-  // finds the same moves in the excerpt as in the whole list.
-  const radius = isReordered(removed, added) ? gaps.length + 1 : 1
+  // finds the same moves in the excerpt as in the whole list. An item that stays in place needs none.
+  const isInPlace =
+    removed.size === added.size &&
+    [...added].every(([id, to]) => removed.get(id)?.index === to.index)
+  const radius = isInPlace ? 0 : isReordered(removed, added) ? gaps.length + 1 : 1
   const neighbors = neighborsOf(gaps, radius, before.length - removed.size)
   const [oldNeighbors, newNeighbors] = [oldSites, newSites].map((it) => indexesOf(neighbors, it))
   /** @type {Map<number, number | undefined>} */

@@ -1,13 +1,13 @@
 // Checks a page's edits against the judge's state, and notes which of them no longer fit.
 import { fail } from '../../common/errors.js'
 import { CHANGE, UNDO } from '../data/change.js'
-import { RESERVED, enterItem, hasLocal, isId, isLocal } from '../data/scope.js'
+import { RESERVED, appPathOf, enterItem, hasLocal, isId, isLocal } from '../data/scope.js'
 import { META, isPlain, own } from '../data/values.js'
 import { Cell } from './cell.js'
 import { conflictOf, conflictOfUndo, describe, sourceOf } from './conflicts.js'
 import { applyDelta, isDelta } from './delta.js'
 import { Draft } from './draft.js'
-import { fingerprint, readable } from './identity.js'
+import { fingerprint } from './identity.js'
 import { withoutNote } from './late-edits.js'
 import { requireWritten } from './merge-state.js'
 import { Editor } from './operations.js'
@@ -144,7 +144,7 @@ const checkValues = (edit, draft) => {
     (edit.op === 'add' && edit.items.some(([, item]) => isLocalItem(item, scope))) ||
     (target instanceof Cell && isLocalItem(cell.value, target.scope))
   )
-    throw fail('REJECTED', `\`${readable(edit.path).join('.')}\` is local, or has a local property`)
+    throw fail('REJECTED', `\`${appPathOf(scope).join('.')}\` is local, or has a local property`)
 }
 
 /**

@@ -1,7 +1,7 @@
 // Makes a page's changes. It keeps the keys of the items that the store shows, because the store's
 // state has none.
 import { isDevelopment } from '../../common/development.js'
-import { jsonBytes } from '../data/change.js'
+import { CHANGE, jsonBytes } from '../data/change.js'
 import { withDefaults } from '../data/defaults.js'
 import { readParts } from '../data/parts.js'
 import { enter, enterItem, isEqual, kindOf, toShared } from '../data/scope.js'
@@ -11,7 +11,7 @@ import { needsInferredHint } from './conflicts.js'
 import { Draft } from './draft.js'
 import { FieldWriter } from './field-writer.js'
 import { fingerprint, keySource } from './identity.js'
-import { withNote } from './late-edits.js'
+import { withNote, withoutNote } from './late-edits.js'
 import { LongValues } from './long-values.js'
 import { judgeEdits } from './merge-judge.js'
 import { baseOf } from './merge-state.js'
@@ -22,9 +22,9 @@ import { suggestRule } from './suggestions.js'
 import { editOfCurrent, typingIn } from './text-edits.js'
 import { hasTexts } from './text-history.js'
 import { editOfText, foldedEdit, withTextEdits } from './text-writer.js'
-import { UnsavedWork } from './unsaved-work.js'
+import { AuthoredValues } from './authored-values.js'
 
-/** @import { Dispatch, Dropped, Freshness, WriteContext, WriteOptions, Written } from '../data/change.js' */
+/** @import { Dropped, Freshness, Update, WriteContext, WriteOptions, Written } from '../data/change.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Rules, Scope } from '../data/scope.js' */
@@ -48,6 +48,17 @@ const bytesOf = (edits) => jsonBytes(joinRuns(edits))
 /** @param {PackedEdit[]} edits */
 export const pathsOf = (edits) =>
   edits.flatMap((edit) => (edit.op === 'move' ? [edit.path, edit.to] : [edit.path]))
+
+/**
+ * Whether the node's result of an edit always equals the page's. A sum can differ by rounding, and a
+ * list or object by what JSON leaves out.
+ * @param {Edit} edit
+ */
+const isExact = (edit) =>
+  edit.op === 'set' &&
+  edit.value !== undefined &&
+  !isContainer(edit.value) &&
+  !Object.is(edit.value, -0)
 
 /** @type {(edit: SetEdit, cell: Cell) => boolean} */
 export const isCounting = ({ value }, cell) =>
@@ -97,11 +108,33 @@ export class MergeWriter {
   #model
   #parts
   #rules
+  #hasCounters
   #newKey
   #warn
   #longValues = new LongValues()
   /** The state that the store has last taken over, with the page's edits since. */
   #draft
+  /**
+   * The last edits, which the draft gets only when it is read. Usually the node has applied them by
+   * then, and its result replaces the draft.
+   * @type {Edit[]}
+   */
+  #unapplied = []
+  /**
+   * The node's state that the draft equals, apart from `#written`.
+   * @type {Slices | undefined}
+   */
+  #basis
+  /** @type {Defaults | undefined} Those that the draft has added to it. */
+  #defaults
+  /**
+   * The edits of the change that was written on `#basis`, as JSON: as they were sent, and as the
+   * judge will commit them.
+   * @type {{ sent: string, judged?: string } | undefined}
+   */
+  #written
+  /** The page has had only exact edits since it took over a state. */
+  #isExact = false
   /**
    * The store's values that correspond to the draft.
    * @type {Slices}
@@ -136,8 +169,8 @@ export class MergeWriter {
    * @type {FieldWriter | undefined}
    */
   fields
-  /** @type {UnsavedWork | undefined} */
-  unsaved
+  /** @type {AuthoredValues | undefined} */
+  authored
 
   /**
    * @param {{ parts: Part[], merge?: Rules, defaults?: Defaults, root?: object }} model
@@ -148,26 +181,61 @@ export class MergeWriter {
     this.#newKey = newKey
     const { parts, merge = {} } = (this.#model = model)
     this.#warn = isDevelopment() ? warn : undefined
-    if (model.root) this.unsaved = new UnsavedWork(this.#longValues, () => this.#draft)
+    if (model.root) this.authored = new AuthoredValues(this.#longValues, () => this.draft)
     if (hasTexts(merge)) this.fields = new FieldWriter()
     this.#parts = parts
     this.#rules = merge
+    this.#hasCounters = Object.values(merge).some((rule) => own(rule, 'kind') === 'counter')
     this.#draft = new Draft({ [META]: { merge: { paths: [], rules: merge, ids: {} } } }, parts)
   }
 
   get draft() {
+    if (this.#unapplied.length > 0) {
+      const editor = new Editor(this.#draft)
+      for (const edit of this.#unapplied.splice(0)) editor.apply(edit)
+    }
     return this.#draft
   }
 
+  /** @param {Slices} stored A state of the node. */
+  #startFrom(stored) {
+    this.#draft = new Draft(withDefaults(stored, this.#model.defaults), this.#parts)
+    ;[this.#basis, this.#written, this.#unapplied] = [stored, undefined, []]
+    this.#defaults = this.#model.defaults
+  }
+
+  /** @param {Slices} stored */
+  #startsFrom(stored) {
+    return stored === this.#basis && !this.#written && this.#defaults === this.#model.defaults
+  }
+
   /**
-   * Notes that the store now shows this state of the node.
+   * Whether the node has only repeated the page's own edits, so that a comparison would find nothing.
+   * @type {(stored: Slices, name: string, shown: unknown) => boolean}
+   */
+  isLevel(stored, name, shown) {
+    return this.#isExact && this.#startsFrom(stored) && this.#shown[name] === shown
+  }
+
+  /**
+   * Gets each result of the node's reducer.
+   * @type {(before: Slices, action: Action, after: Slices) => void}
+   */
+  reduced = (before, { edits }, after) => {
+    const judged = before === this.#basis && this.#written?.judged
+    if (judged && judged === JSON.stringify(edits)) this.#startFrom(after)
+  }
+
+  /**
+   * Notes that the page now shows this state of the node, with its defaults.
    * @type {(state: Slices, shown: Slices) => void}
    */
   show(state, shown) {
     if (!this.#model.merge) return
-    this.fields?.noteUpdate(this.#draft)
-    this.#newest = this.#predicted
-    this.#draft = new Draft(state, this.#parts)
+    this.fields?.noteUpdate(this.draft)
+    ;[this.#newest, this.#isExact] = [this.#predicted, true]
+    // `fields` keeps the old draft.
+    if (this.fields || !this.#startsFrom(state)) this.#startFrom(state)
     this.#bases = { ...state[META].merge.bases }
     this.#shown = pick(
       shown,
@@ -193,7 +261,7 @@ export class MergeWriter {
         if (next.isList && value.id === undefined) pairs.set(value, shown[index ?? -1])
       }
     }
-    visit(this.#shown[name], this.#draft.root(name), new Draft(state).root(name), scope)
+    visit(this.#shown[name], this.draft.root(name), new Draft(state).root(name), scope)
     return pairs
   }
 
@@ -204,7 +272,7 @@ export class MergeWriter {
   #align(parts, before, unwritten) {
     for (const part of parts) {
       const { name, scope } = part
-      const root = this.#draft.root(name)
+      const root = this.draft.root(name)
       // A document's edits from before its first state build on each other, so keep the draft and
       // the keys that its items already have.
       const continues = () =>
@@ -213,13 +281,14 @@ export class MergeWriter {
         // The page sends this as the path's first value.
         root.set(before[name] === undefined ? undefined : toShared(before[name], scope))
         this.#bases[name] = baseOf({ rules: this.#rules }, root.value)
-        this.#newest = undefined
-      } else {
+        this.#newest = this.#basis = undefined
+      } else if (this.#shown[name] !== before[name]) {
         const shown = name in this.#shown ? this.#shown : { [name]: root.value }
         const edits = this.#compare([part], shown, before)
-        const editor = new Editor(this.#draft)
+        const editor = new Editor(this.draft)
         for (const edit of edits) editor.apply(edit)
-        if (edits.length > 0) [this.#bases[name], this.#newest] = [null, undefined]
+        if (edits.length > 0)
+          [this.#bases[name], this.#newest, this.#basis] = [null, undefined, undefined]
       }
       this.#shown[name] = before[name]
     }
@@ -227,16 +296,16 @@ export class MergeWriter {
 
   /** @type {(parts: Part[], before: Slices, after: Slices, options?: Partial<Context>) => Edit[]} */
   #compare(parts, before, after, options) {
-    const context = { draft: this.#draft, newKey: this.#newKey, ...options }
+    const context = { draft: this.draft, newKey: this.#newKey, ...options }
     return compareParts(parts, before, after, context)
   }
 
   /**
    * Returns nothing if `fits` refuses the edits. May throw.
-   * @type {(parts: Part[], dispatch: Dispatch, options: WriteOptions) => Written | undefined}
+   * @type {(parts: Part[], update: Update, options: WriteOptions) => Written | undefined}
    */
-  write(parts, dispatch, { unwritten, fits, isGesture, ...context }) {
-    const { before, after, between, isImport, forms, input } = dispatch
+  write(parts, update, { unwritten, fits, isGesture, ...context }) {
+    const { before, after, between, isImport, forms, input } = update
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
     const compared = this.#compare(parts, before, after, { between, isImport })
@@ -244,7 +313,7 @@ export class MergeWriter {
     const typed = this.input?.to ?? input?.value
     const isTyped = typed ? (/** @type {Cell} */ cell) => cell.value === typed : undefined
     const edits = describe
-      ? withTextEdits(compared, this.#draft, context, describe, isTyped)
+      ? withTextEdits(compared, this.draft, context, describe, isTyped)
       : compared
     if (fits && !fits(joinRuns(edits))) return undefined
     noteSent?.()
@@ -255,11 +324,11 @@ export class MergeWriter {
 
     const [previous, settlePrevious] = [this.#newest, this.#settleNewest]
     const typing = typingIn(edits)
-    const written = this.#apply(edits, context, isGesture || typing ? this.#draft.state : undefined)
+    const written = this.#apply(edits, context, isGesture || typing ? this.draft.state : undefined)
     /** @type {Written['fold']} */
     const fold = (earlier, maxBytes) => {
       if (!previous || !isEqual(previous.edits, earlier.edits)) return undefined
-      const draft = new Draft(previous.state, this.#parts)
+      const draft = new Draft(withDefaults(previous.state, this.#model.defaults), this.#parts)
       const both = this.#foldedEdits(draft, previous.edits, context)
       if (both.some((it) => it.op === 'text' && it.steps.length > MAX_FOLDED_STEPS))
         return undefined
@@ -269,7 +338,7 @@ export class MergeWriter {
       if (bytes > maxBytes && bytes > bytesOf(edits)) return undefined
       settlePrevious?.()
       written.onSettled?.()
-      this.#draft = draft
+      ;[this.#draft, this.#basis] = [draft, undefined]
       return this.#apply(both, context, previous.state)
     }
     return { ...written, fold, typing }
@@ -284,13 +353,13 @@ export class MergeWriter {
    */
   #foldedEdits(draft, earlier, context) {
     const parts = this.#parts.filter(({ isSynced }) => isSynced)
-    const [before, after] = [draft, this.#draft].map(({ state }) => readParts(parts, state))
-    const options = { draft, newKey: this.#newKey, stepwise: () => this.#draft }
+    const [before, after] = [draft, this.draft].map(({ state }) => readParts(parts, state))
+    const options = { draft, newKey: this.#newKey, stepwise: () => this.draft }
     const edits = compareParts(parts, before, after, options)
     if (!this.fields) return edits
     /** @param {Cell} cell */
     const isTyped = (cell) => editOfText(earlier, cell) !== undefined
-    return withTextEdits(edits, draft, context, foldedEdit(earlier, this.#draft), isTyped)
+    return withTextEdits(edits, draft, context, foldedEdit(earlier, this.draft), isTyped)
   }
 
   /**
@@ -301,16 +370,20 @@ export class MergeWriter {
    * @returns {Written}
    */
   #apply(edits, context, state) {
-    const editor = new Editor(this.#draft)
+    const { draft } = this
     const prepared = edits.map((edit) => {
-      const cell = this.#draft.find(edit.path)
+      // Setting a scalar changes no other edit's target.
+      const last = this.#unapplied.at(-1)
+      const cell = (last?.op === 'set' && !isContainer(last.value) ? draft : this.draft).find(
+        edit.path,
+      )
       const [form, settle] = cell ? this.#prepare(edit, cell, context) : [edit]
       /** @type {Edit} */
       const sent = cell && needsInferredHint(cell) ? { ...form, isInferred: true } : form
-      this.unsaved?.note(edit, this.#draft)
+      this.authored?.note(edit, draft)
       // Apply a text edit to the current revision, because the page may have more pending edits
       // than the history keeps.
-      editor.apply(cell && edit.op === 'text' ? editOfCurrent(cell, edit) : edit)
+      this.#unapplied.push(cell && edit.op === 'text' ? editOfCurrent(cell, edit) : edit)
       return { sent, settle }
     })
     const names = [...new Set(pathsOf(edits).map(([name]) => `${name}`))]
@@ -329,13 +402,20 @@ export class MergeWriter {
       ...(needsBases && { bases: pick(this.#bases, names) }),
       ...(defaults.length > 0 && { defaults }),
     }
+    // The judge adds the defaults, and rewrites text edits.
+    const isFinal =
+      !this.#written && defaults.length === 0 && edits.every(({ op }) => op !== 'text')
+    if (!isFinal) this.#basis = undefined
+    this.#isExact &&= prepared.every(({ sent }) => isExact(sent))
+    this.#written = this.#basis && { sent: JSON.stringify(packed) }
     return { names, fields, onSettled }
   }
 
   /** @type {(edit: Edit, cell: Cell, context: WriteContext) => [Edit, (() => void)?]} */
   #prepare(edit, cell, { freshness, isConnected, mayBeLate }) {
     if (edit.op !== 'set') return [guarded(edit, undefined, freshness)]
-    if (isCounting(edit, cell)) return [countEdit(edit.path, cell.value, edit.value)]
+    if (this.#hasCounters && isCounting(edit, cell))
+      return [countEdit(edit.path, cell.value, edit.value)]
     const suggestion = this.#warn && suggestRule(edit, cell)
     if (suggestion) this.#warn?.(suggestion)
     // A user who edits a field while it still shows its default has not seen the stored value, and
@@ -355,16 +435,24 @@ export class MergeWriter {
    */
   predict = (change, state) => {
     this.#predicted = undefined
+    const written = state === this.#basis && this.#written
+    // A change fits the state that it was written on.
+    if (written && written.sent === JSON.stringify(change.edits)) {
+      const edits = change.edits.map((edit) => withoutNote(edit))
+      written.judged = JSON.stringify(edits)
+      this.#predicted = { edits: change.edits, state }
+      return [{ type: CHANGE, label: change.label, edits }, this.#draft]
+    }
     const judged = judgeEdits(change, state, this.#parts, {
-      isDocument: Boolean(this.unsaved),
+      isDocument: Boolean(this.authored),
       wholeOf: ({ op, path }) =>
         op === 'splice' || op === 'delta' ? this.#longValues.find(path)?.latest : undefined,
     })
     const before = new Draft(state, this.#parts)
-    for (const edit of change.edits) this.unsaved?.notePending(edit, before)
+    for (const edit of change.edits) this.authored?.notePending(edit, before)
     // Folding would lose the dropped parts without a report.
     if (!judged[0].dropped && !judged[0].missed && !judged[0].estimated)
-      this.#predicted = { edits: change.edits, state: withDefaults(state, this.#model.defaults) }
+      this.#predicted = { edits: change.edits, state }
     return judged
   }
 
@@ -381,12 +469,12 @@ export class MergeWriter {
       if (writing.wholes > 0) return []
       const { path, value } = writing.latest
       // The user may have undone the write, or replaced the object that contains the value.
-      if (!isEqual(this.#draft.find(path)?.value, value))
+      if (!isEqual(this.draft.find(path)?.value, value))
         return [typeof value === 'string' ? entry : { ...entry, value }]
       send(this.#apply([writing.latest], { freshness: 'live', isConnected: false }))
       return []
     }
     const lost = dropped.flatMap(unlessRecovered)
-    return this.unsaved?.ofConflict(lost) ?? lost
+    return this.authored?.ofConflict(lost) ?? lost
   }
 }

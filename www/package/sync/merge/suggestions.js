@@ -1,17 +1,20 @@
 // In development, notices the lists that need a rule in `merge`.
-import { isEqual } from '../data/scope.js'
+import { appPathOf, isEqual } from '../data/scope.js'
 import { isContainer } from '../data/values.js'
 import { isFlag } from './slots.js'
 
+/** @import { Id } from '../data/scope.js' */
 /** @import { Cell } from './cell.js' */
 /** @import { SetEdit } from './operations.js' */
 
 /** A shorter list of numbers is a point, a rectangle or a color. */
 const MIN_SLOTS = 5
 
-/** @type {(cell: Cell) => string} */
-const patternOf = ({ parent, key, recordId }) =>
-  parent ? `${patternOf(parent)}.${parent.isList || `${recordId}` === key ? '*' : key}` : `${key}`
+/** @type {(cell: Cell) => Id[]} */
+const patternOf = ({ parent, key, recordId, scope }) =>
+  parent
+    ? [...patternOf(parent), parent.isList || `${recordId}` === key ? '*' : key]
+    : appPathOf(scope)
 
 /**
  * The list that an edit uses as slots, or as a row of a table.
@@ -36,6 +39,6 @@ const slotsOf = ({ value, seen }, cell) => {
 export const suggestRule = (edit, cell) => {
   const list = slotsOf(edit, cell)
   if (!list || list.scope.rule !== undefined) return undefined
-  const path = patternOf(list)
+  const path = patternOf(list).join('.')
   return `\`${path}\` is edited by index, like slots or a table's row. To merge it that way, add \`'${path}': { kind: 'positional' }\` to \`merge\` and raise \`version\`. Any other rule also ends this warning`
 }

@@ -1,7 +1,6 @@
 // Finds the mistakes in a document's options. A page and its server both throw for them.
 import { closest } from '../../common/closest.js'
 import { checkFunction, invalid } from '../../common/options.js'
-import { withAppPaths } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { FUNCTION_OPTIONS, knownOptions } from '../data/document-options.js'
 import { documentParts } from '../data/document-parts.js'
@@ -53,18 +52,13 @@ const checkInitial = (options) => {
  * @param {Slices} options
  */
 export const checkDocument = (options) => {
-  try {
-    checkSpelling('a document', options, knownOptions())
-    checkSpelling('`undo`', Object(options.undo), ['pause', 'limit'])
-    for (const name of FUNCTION_OPTIONS)
-      if (options[name] !== undefined) checkFunction(name, options[name])
-    if (options.firstView && options.channel?.token)
-      throw invalid('`firstView` cannot use `channel.token`: send a login with `channel.headers`')
-    methodsOnlyOf(options)
-    checkInitial(options)
-    checkRulePaths(options, options.initial, true)
-  } catch (/** @type {any} */ error) {
-    error.message = withAppPaths(error.message)
-    throw error
-  }
+  checkSpelling('a document', options, knownOptions())
+  checkSpelling('`undo`', Object(options.undo), ['pause', 'limit'])
+  for (const name of FUNCTION_OPTIONS)
+    if (options[name] !== undefined) checkFunction(name, options[name])
+  if (options.firstView && options.channel?.token)
+    throw invalid('`firstView` cannot use `channel.token`: send a login with `channel.headers`')
+  methodsOnlyOf(options)
+  checkInitial(options)
+  checkRulePaths(options, options.initial, true)
 }

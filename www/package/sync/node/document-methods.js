@@ -3,15 +3,17 @@
 // need the method's code.
 import { rangesBetween, stepsOf } from '../../addons/text/ranges.js'
 import { fail } from '../../common/errors.js'
+import { differenceOf } from '../../common/difference.js'
+import { freeze } from '../../common/freeze.js'
 import { hostOf } from '../../common/host-of.js'
 import { claimsOf } from '../../common/login.js'
 import { checkFunction, describe, invalid } from '../../common/options.js'
 import { isServer } from '../../common/roles.js'
-import { CHANGE, inAppTerms } from '../data/change.js'
+import { CHANGE, asTypeError } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
 import { enter, toShared } from '../data/scope.js'
-import { getIn, isContainer, isPlain, map, own } from '../data/values.js'
+import { isPlain, map, own } from '../data/values.js'
 import { Draft } from '../merge/draft.js'
 import { fingerprint } from '../merge/identity.js'
 import { shorten } from '../merge/long-values.js'
@@ -22,10 +24,10 @@ import { joinRuns, splitRuns } from '../merge/runs.js'
 import { editOfCurrent, hasTooManySteps, setsText } from '../merge/text-edits.js'
 import { repairRoot } from './judge.js'
 import { UNDECLARED, hasMark } from './marks.js'
-import { MethodConverter } from './method-converter.js'
 import { withReads, withoutStaleReads } from './stale-reads.js'
 
-/** @import { AnyNode, Callback, Judge } from '../../api/context.js' */
+/** @import { Callback, Judge } from '../../api/context.js' */
+/** @import { NodeHost } from '../../api/host.js' */
 /** @import { Admission } from '../../common/channel.js' */
 /** @import { Performer } from '../../types/index.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -52,10 +54,10 @@ const admittedClaims = (admission) => {
 /**
  * The id of a page's user. Until the room has admitted the page, this is the browser's last user,
  * if any.
- * @type {(node: AnyNode) => string | null}
+ * @type {(host?: NodeHost) => string | null}
  */
-export const userOf = (node) => {
-  const { admission, journals, options } = hostOf(node) ?? {}
+export const userOf = (host) => {
+  const { admission, journals, options } = host ?? {}
   const claims = admission && admittedClaims(admission)
   const presumed = journals && (journals.user.hasTokens ? journals.user.subject : '')
   const sub = claims ? (claims.sub ?? '') : presumed
@@ -69,37 +71,42 @@ export const withUser = (performer, presumed) => ({
   user: `${performer.claims?.sub ?? presumed ?? ANONYMOUS}`,
 })
 
-/** @type {(value: any) => any} */
-const frozen = (value) => (isContainer(value) ? Object.freeze(map(value, frozen)) : value)
+/** Converts the states for a document's methods. The results are frozen, so all calls share them. */
+class MethodStates {
+  #converter
+  /** @type {Slices | undefined} The last result. Only what differs from it is converted. */
+  #last
 
-/**
- * Adds the missing defaults to a state. They are frozen like the rest of the state, because all
- * rooms share the same default objects.
- * @type {(model: Model, state: Slices) => Slices}
- */
-const complete = ({ defaults = [] }, state) =>
-  withDefaults(
-    state,
-    defaults
-      .filter(({ path }) => getIn(state, path) === undefined)
-      .map(({ path, value }) => ({ path, value: frozen(value) })),
-  )
+  /** @param {Model} model */
+  constructor({ parts }) {
+    this.#converter = new Converter(parts)
+  }
+
+  /** @type {(json: Slices) => Slices} */
+  fromJson(json) {
+    const { doc } = this.#converter.fromJson({ doc: json }, { doc: this.#last })
+    return (this.#last = freeze(doc, this.#last, differenceOf))
+  }
+
+  /** @type {(values: Slices) => Slices} */
+  toJson(values) {
+    return this.#converter.toJson({ doc: values }, { doc: this.#last }).doc
+  }
+}
 
 /**
  * A method's `this`: its node, with the app's state and the user.
- * @type {(node: Judge, converter: MethodConverter, provisional: Slices) => Judge}
+ * @type {(node: Judge, converter: MethodStates, provisional: Slices) => Judge}
  */
 const thisFor = (node, converter, provisional) => {
-  converter.startCall()
-  /** @param {Slices} state */
-  const read = ({ doc }) => converter.fromJson(Object.freeze({ ...doc }))
+  const read = () => converter.fromJson(provisional.doc)
   const members = {
     // A page that has not connected yet knows no claims.
-    performer: withUser(node.performer, node.optimistic ? userOf(node) : null),
+    performer: withUser(node.performer, node.optimistic ? userOf(hostOf(node)) : null),
     // The committed state lacks the calls just before this one, so a result that is based on it
     // would erase them.
-    getState: () => read(provisional),
-    getProvisionalState: () => read(provisional),
+    getState: read,
+    getProvisionalState: read,
   }
   return new Proxy(node, {
     get(_, name) {
@@ -131,7 +138,7 @@ const asDifference = (edit, cell, seed) => {
  * @type {(model: Model, state: Slices, json: Slices, seed: string) => Edit[]}
  */
 const editsFor = (model, state, json, seed) => {
-  const after = complete(model, { doc: { ...state.doc, ...json } })
+  const after = withDefaults({ doc: { ...state.doc, ...json } }, model.defaults)
   const draft = new Draft(state, model.parts)
   const editor = new Editor(draft)
   const edits = splitRuns(editsTo(state, model.parts, after, seed)).map((edit) => {
@@ -159,7 +166,7 @@ const editsFor = (model, state, json, seed) => {
  * @type {(
  *   node: Judge,
  *   model: Model,
- *   converter: MethodConverter,
+ *   converter: MethodStates,
  *   name: string,
  *   run: (self: Judge) => any,
  * ) => unknown}
@@ -168,13 +175,10 @@ const judgeMethod = (node, model, converter, name, run) => {
   if (node.optimistic)
     model.onPredict?.((doc) => {
       const json = toShared(converter.toJson(doc), model.parts[0].scope)
-      const changes = run(thisFor(node, converter, frozen({ doc: json })))
-      // The page shows the result, so it must not have getters whose values last for one call.
-      if (!isPlain(changes)) return undefined
-      return new Converter(model.parts).fromJson({ doc: converter.toJson(changes) }).doc
+      return run(thisFor(node, converter, { doc: json }))
     })
   const [stored, repair] = repairRoot(model, node.getProvisionalState())
-  const state = complete(model, stored)
+  const state = withDefaults(stored, model.defaults)
   const result = run(thisFor(node, converter, state))
   // The node reports an Error and a Promise itself.
   if (result === undefined || result === null || result instanceof Error) return result
@@ -183,9 +187,7 @@ const judgeMethod = (node, model, converter, name, run) => {
     throw new TypeError(
       `\`${name}\` must return the keys that change, and returned ${describe(result)}`,
     )
-  const edits = inAppTerms(() =>
-    editsFor(model, state, converter.toJson(result, state.doc), node.performId),
-  )
+  const edits = asTypeError(() => editsFor(model, state, converter.toJson(result), node.performId))
   if (edits.length === 0) return undefined
   const defaults = neededDefaults(model.defaults ?? [], edits, stored)
   const first = defaults.map((it) => ({ op: 'set', ...it, isDefault: true }))
@@ -227,7 +229,7 @@ export const undeclared = (name, method) => {
 export const nodeMethods = (model, current) => {
   const methods = current() ?? {}
   if (!isPlain(methods)) throw invalid(`\`methods\` must be an object, and is ${describe(methods)}`)
-  const converter = new MethodConverter(model.parts[0].scope)
+  const converter = new MethodStates(model)
   return map(methods, (method, name) => {
     if (name === 'dispatch')
       throw invalid('a document uses the name `dispatch`: rename that method')

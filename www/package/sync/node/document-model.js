@@ -1,8 +1,9 @@
 // Models a document of `createShared` as a store with the single synced path `doc`. The app sees
 // only the contents of `doc`.
+import { freeze } from '../../common/freeze.js'
 import { describe, invalid } from '../../common/options.js'
 import { internalsOf } from '../../common/source.js'
-import { inAppTerms } from '../data/change.js'
+import { asTypeError } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 import { documentParts } from '../data/document-parts.js'
@@ -20,14 +21,14 @@ import { withoutStaleReads } from './stale-reads.js'
 /** @import { Model, StoreOptions } from './node-options.js' */
 
 /**
- * A document's defaults as they are stored. Throws `NOT_JSON`.
+ * A document's defaults as they are stored. They are frozen, because all rooms share them. Throws `NOT_JSON`.
  * @type {(model: Model, defaults: Defaults, converter?: Converter) => Defaults}
  */
 export const storedDefaults = ({ parts }, defaults, converter = new Converter(parts)) =>
   defaults.flatMap(({ path, value }) => {
     const { doc } = converter.toJson({ doc: setIn({}, path, value) })
     const json = getIn(toShared(doc, parts[0].scope), path)
-    return json === undefined ? [] : { path: ['doc', ...path], value: json }
+    return json === undefined ? [] : { path: ['doc', ...path], value: freeze(json) }
   })
 
 /**
@@ -117,7 +118,7 @@ export const expandShared = (options) => {
     () => defaultsOf(initial),
   )
   if (Object.keys(methods).length > 0 || shared.methodsOnly)
-    model.defaults = inAppTerms(() => storedDefaults(model, defaultsOf(initial)))
+    model.defaults = asTypeError(() => storedDefaults(model, defaultsOf(initial)))
   const all = /** @type {StoreOptions} */ ({
     version,
     maxActionBytes,

@@ -3,7 +3,7 @@
 import { fail } from '../../common/errors.js'
 import { hostOf } from '../../common/host-of.js'
 import { checkFunction, isMissing } from '../../common/options.js'
-import { CHANGE, inAppTerms } from '../data/change.js'
+import { CHANGE, asTypeError } from '../data/change.js'
 import { IMPORT, META, decode, isPlain, map, pick, setIn } from '../data/values.js'
 import { judgeEdits } from '../merge/merge-judge.js'
 import { applyEdits } from '../merge/merge-state.js'
@@ -172,7 +172,7 @@ export const createJudge = (model, options) => {
     const refusal =
       validates &&
       validation.ofChange(node, { label: method, names, state, after: after() }, method)
-    if (!refusal) inAppTerms(() => checkWritten(result, model.parts, after))
+    if (!refusal) asTypeError(() => checkWritten(result, model.parts, after))
     return refusal || result
   }
 

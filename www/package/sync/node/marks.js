@@ -25,7 +25,11 @@ const markOf = (name) => {
 }
 
 /** @type {(names: (string | false | undefined)[]) => string} */
-export const toMarks = (names) => names.map((name) => (name ? `${markOf(name)}\n` : '')).join('')
+export const toMarks = (names) =>
+  names
+    .filter(Boolean)
+    .map((name) => `${markOf(`${name}`)}\n`)
+    .join('')
 
 /** @type {(node: Judge) => string[]} */
 const marksOf = (node) =>

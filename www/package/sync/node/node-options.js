@@ -9,25 +9,19 @@
 // - `missed`: old actions that a migration could not reduce, because their slice is no longer
 //   shared. They are reduced if a later version shares the slice again.
 import { withTraits } from '../../common/builtin.js'
-import { withoutCopy } from '../../common/listeners.js'
 import { checkFunction } from '../../common/options.js'
-import { CHANGE, UNDO, jsonBytes } from '../data/change.js'
+import { CHANGE, hasEdits } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { readParts, writeParts } from '../data/parts.js'
 import { toStorable } from '../data/scope.js'
 import { IMPORT, META, clone, decode, getIn, isEmpty, pick, setIn } from '../data/values.js'
-import { foldUndos } from '../merge/fold-undos.js'
 import { canonical } from '../merge/identity.js'
-import { adopt, applyEdits, undoOf, withBases, withOrigins } from '../merge/merge-state.js'
-import { textEditsIn } from '../merge/text-edits.js'
-import { TextUndo } from '../merge/text-undo.js'
-import { withoutNeighbors } from '../merge/undo-places.js'
+import { adopt, applyEdits, withBases, withOrigins } from '../merge/merge-state.js'
 import { applyChange } from '../patches/patch-change.js'
 import { createJudge } from './judge.js'
 import { keepingKeys } from './kept-keys.js'
 import { EFFECT, UNDECLARED, namesOf, toMarks } from './marks.js'
 
-/** @import { Inverter } from '../../common/builtin.js' */
 /** @import { Options } from '../../types/index.js' */
 /** @import { NodeOptions, SharingOptions } from '../../types/stores.js' */
 /** @import { Rules } from '../data/scope.js' */
@@ -81,9 +75,6 @@ export const decodeAction = (encoded) => (encoded?.type === CHANGE ? encoded : d
 /** @param {any} action */
 export const isChange = (action) => action?.type === CHANGE
 
-/** @param {any} action */
-const hasEdits = (action) => isChange(action) && Array.isArray(action.edits)
-
 /**
  * Applies a change. The merge rules are stored in the state, so this needs none of the app's
  * options.
@@ -99,40 +90,6 @@ export const reduceChange = (state, change) => {
   return setIn(merge ? withBases(next, loaded) : next, [META, 'unused'], stillUnused)
 }
 
-/** @typedef {['dispatch', [any]]} Inverse */
-
-/** @type {(action: any, before: Slices) => Inverse | null} */
-const invert = (action, before) => {
-  const inverse = hasEdits(action) && undoOf(action, before)
-  return inverse ? ['dispatch', [inverse]] : null
-}
-
-/** @type {(committed: () => Slices) => Inverter} */
-const createInverter = (committed) => {
-  const texts = new TextUndo(committed)
-  return {
-    follow: (action, before, isOwn) => hasEdits(action) && texts.follow(action, before, isOwn),
-    empty: ['dispatch', [{ type: CHANGE, label: UNDO, edits: [] }]],
-    canMark: ([name, args]) => name === 'dispatch' && hasEdits(args?.[0]),
-    mark([, [change]], ids, maxBytes) {
-      // The names of further neighbors must not make an undo too large.
-      const isLarge = change.label === UNDO && jsonBytes(change) > maxBytes / 2
-      return [{ ...change, ...ids, ...(isLarge && { edits: withoutNeighbors(change.edits) }) }]
-    },
-    needsFold: ([, [undo]]) => textEditsIn(undo.edits).length > 0,
-    fold(inverses, state, maxBytes) {
-      const undos = inverses.map(([, [undo]]) => undo)
-      const folded = foldUndos(undos, state, maxBytes, texts)
-      return folded && ['dispatch', [folded]]
-    },
-  }
-}
-
-/** `invert` for `createUndo`. */
-export const invertSync = /* @__PURE__ */ withTraits(/* @__PURE__ */ withoutCopy(invert), {
-  createInverter,
-})
-
 /**
  * @param {Model} model
  * @param {StoreOptions} options
@@ -140,6 +97,7 @@ export const invertSync = /* @__PURE__ */ withTraits(/* @__PURE__ */ withoutCopy
  *   defaults?: () => Slices,
  *   constants?: Slices,
  *   predict?: MergeWriter['predict'],
+ *   reduced?: MergeWriter['reduced'],
  *   flush?: () => void,
  *   texts?: unknown,
  *   ready?: () => Promise<void>,
@@ -176,6 +134,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
     const { unused = [], missed = [] } = state[META] ?? {}
     if (isChange(encoded)) {
       const next = reduceChange(state, encoded)
+      page.reduced?.(state, encoded, next)
       return encoded.edits ? next : withMeta(next, next[META].unused, missed)
     }
     const action = decode(encoded)

@@ -169,8 +169,8 @@ export class StoreText {
     return isCurrent ? snapshot : this.#refresh(found)
   }
 
-  /** @type {TextSource['edit']} */
-  edit(replacement, shown, baseline) {
+  /** @type {TextSource['replace']} */
+  replace(replacement, shown, baseline) {
     const found = this.#locate()
     if (!found && !this.#set) return this.#refuse()
     if (found) this.#requireRule(found.ids)

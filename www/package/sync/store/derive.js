@@ -4,12 +4,12 @@ import { readParts, writeParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 
 /** @import { Slices } from '../data/values.js' */
-/** @import { Connection } from './connection.js' */
+/** @import { StoreConnection } from './store-connection.js' */
 
 /**
  * Returns the state with what `derive` returns for it, apart from changes to shared data.
  * @param {((state: any, previous: any) => object | undefined | void) | undefined} derive
- * @param {{ connection: Connection, warn(message: string): void }} binding
+ * @param {{ connection: StoreConnection, warn(message: string): void }} binding
  * @param {Slices} state
  * @param {Slices} previous
  * @returns {Slices}

@@ -28,8 +28,13 @@ const isIdList = ({ value, scope }) =>
   Array.isArray(value) && isId(value[0]) && idOf(value[0], scope) !== undefined
 
 /**
- * The items or properties of a value, in the order of sending. Lists of ids come last, so that no
- * page shows an id without its record.
+ * Lists of ids are sent last, so that no page shows an id without its record.
+ * @type {(a: Piece, b: Piece) => number}
+ */
+export const bySendingOrder = (a, b) => Number(isIdList(a)) - Number(isIdList(b))
+
+/**
+ * The items or properties of a value, in the order of sending.
  * @type {(piece: { value: any, scope: Scope }) => Piece[]}
  */
 export const childrenOf = ({ value, scope }) =>
@@ -42,7 +47,7 @@ export const childrenOf = ({ value, scope }) =>
       }))
     : Object.keys(value)
         .map((key) => ({ key, value: value[key], scope: enter(scope, key) }))
-        .sort((a, b) => Number(isIdList(a)) - Number(isIdList(b)))
+        .sort(bySendingOrder)
 
 /**
  * Whether `union` can put the piece together again. It finds an item by its id, and cannot tell a

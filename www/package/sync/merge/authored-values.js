@@ -7,7 +7,7 @@ import { isHidden, nameOf, readable } from './identity.js'
 import { splitRuns } from './runs.js'
 import { applySteps } from './text-edits.js'
 
-/** @import { Dispatch, Dropped } from '../data/change.js' */
+/** @import { Dropped, Update } from '../data/change.js' */
 /** @import { Id } from '../data/scope.js' */
 /** @import { Draft } from './draft.js' */
 /** @import { Path } from './identity.js' */
@@ -29,7 +29,7 @@ const remember = (notes, key, value) => {
   if (notes.size > MAX_NOTES) notes.delete(oldest)
 }
 
-export class UnsavedWork {
+export class AuthoredValues {
   /**
    * By the name of each text.
    * @type {Map<Id, Burst>}
@@ -165,7 +165,7 @@ export class UnsavedWork {
 
   /**
    * The changed keys of an edit that could not become a change, such as one with `NaN` in it.
-   * @type {(dispatch: Dispatch) => Dropped[]}
+   * @type {(update: Update) => Dropped[]}
    */
   ofUnwritten({ before, after }) {
     return Object.keys({ ...before.doc, ...after.doc })

@@ -1,44 +1,25 @@
-// Keeps the data that a device has loaded when the shared data replaces it, because the device may
-// have the only copy.
+// Decides which data that a store has loaded must be kept as a copy (saved-copies.js).
 //
 // The app's own storage mirrors the store, so it loses the loaded data as soon as the store shows
-// something else. The first load of each path on a device is therefore saved as a "copy" before
-// that happens. The copy stays until the shared data turns out to contain it, or the app adds or
-// discards it. Later loads need no copy, because they only return what the store has shown before.
+// something else. The first load of each path on a device is therefore saved before that happens.
+// Later loads need no copy, because they only return what the store has shown before.
 //
 // The initial state counts as a load too, because many apps read their storage into it.
-import { call } from '../../common/errors.js'
-import { hostOf } from '../../common/host-of.js'
-import { writeParts } from '../data/parts.js'
 import { isEqual, toStorable } from '../data/scope.js'
 import { META, getIn } from '../data/values.js'
 import { isOrigin } from '../merge/merge-state.js'
-import { UNKNOWN_DEFAULTS, union } from '../merge/union.js'
-import { provisionalOf } from '../node/judge.js'
-import { StoreRecord } from './store-record.js'
+import { SavedCopies } from '../replica/saved-copies.js'
 
-/** @import { AnyNode } from '../../api/context.js' */
-/** @import { Unshared } from '../../types/stores.js' */
-/** @import { Dropped } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Slices } from '../data/values.js' */
-/** @import { Union } from '../merge/union.js' */
-/** @import { Model } from '../node/node-options.js' */
-/** @import { Stored } from './store-record.js' */
-/** @typedef {Stored['copies'][number]} Copy */
+/** @import { StoreOptions } from '../node/node-options.js' */
+/** @import { Copy, DeviceRecord, Stored } from '../replica/device-record.js' */
+/** @import { Replica } from '../replica/replica.js' */
 /**
  * @typedef {'initial' | 'preload' | 'hydration' | 'load'} Source Where loaded data came from. Each
  *   source may read a different storage.
  */
 /** @typedef {{ name: string, source: Source, value?: unknown, isShared?: boolean }} Load */
-/**
- * @typedef {object} Page
- * @property {() => Slices} defaults
- * @property {(json: Slices) => Slices} toState Converts JSON to the store's dates, maps and sets.
- * @property {() => void} update The store may take over the shared data now.
- * @property {(change: (shown: Slices) => [Slices, Dropped[]]) => Promise<unknown>} edit Changes the
- *   shared data, and reports what is left out.
- */
 
 /** @type {(state: Slices, name: string) => boolean} */
 const isWritten = (state, name) => !state[META].unused.includes(name)
@@ -50,18 +31,10 @@ const isWritten = (state, name) => !state[META].unused.includes(name)
 const including = (list, entry) =>
   list.some((other) => isEqual(other, entry)) ? list : [...list, entry]
 
-/** @param {Unshared<Slices>} unshared */
-export const warnOfUnshared = (unshared) =>
-  console.warn(
-    'conflux: the shared state has replaced data that this device had loaded, and lacks some of it. Handle `onUnshared` to add or discard it',
-    unshared,
-  )
-
-export class UnsharedData {
-  #model
-  #page
-  /** @type {{ node: AnyNode, record: StoreRecord, tell: typeof warnOfUnshared } | undefined} */
-  #opened
+export class StoreLoads {
+  #replica
+  /** @type {SavedCopies | undefined} */ copies
+  /** @type {StoreOptions['onUnshared']} */ #tell
   /**
    * The loads that have not been compared with shared data yet.
    * @type {Load[]}
@@ -79,37 +52,31 @@ export class UnsharedData {
    */
   #firstState
   /**
-   * The copies that are not stored yet, with their writes. Meanwhile the store keeps its values.
-   * @type {Map<Copy, Promise<void>>}
+   * The writes of the copies that are not stored yet, by their values. Meanwhile the store keeps
+   * what it shows.
+   * @type {Map<Slices, Promise<void>>}
    */
   #holds = new Map()
   /**
-   * The copies that `#review` is checking, or has reported to the app.
+   * The values of the copies that `#review` is checking, or has offered to the app.
    * @type {WeakSet<object>}
    */
   #reviewed = new WeakSet()
 
-  /**
-   * @param {Model} model
-   * @param {Page} page
-   */
-  constructor(model, page) {
-    this.#model = model
-    this.#page = page
+  /** @param {Replica} replica */
+  constructor(replica) {
+    this.#replica = replica
   }
 
-  /** @type {(node: AnyNode, onUnshared?: typeof warnOfUnshared) => void} */
-  open(node, tell = warnOfUnshared) {
-    const record = new StoreRecord(node, this.#model)
-    this.#opened = { node, record, tell }
+  /** @param {StoreOptions['onUnshared']} tell */
+  open(tell) {
+    const partOf = (/** @type {string} */ name) => this.#partsOf({ [name]: true })[0]
+    const { record } = (this.copies = new SavedCopies(this.#replica, [], partOf))
+    this.#tell = tell
     record.reading?.then(() => {
       this.#earlier = [...record.stored.loads]
-      this.#page.update()
+      this.#replica.update()
     })
-  }
-
-  close() {
-    this.#opened?.record.close()
   }
 
   /** @param {Load} load Without a value, the source has nothing for this path. */
@@ -142,15 +109,14 @@ export class UnsharedData {
       if (load.value !== undefined && load.value === values[load.name])
         Object.assign(load, { value: undefined, isShared: true })
     }
-    const equal = this.#copies.filter((copy) =>
-      this.#all(copy, ({ name, scope }) => isEqual(copy.values[name], values[name], scope)),
-    )
-    for (const copy of equal) this.#remove(copy)?.catch(() => {})
+    for (const copy of this.copies?.mine ?? [])
+      if (this.#all(copy, ({ name, scope }) => isEqual(copy.values[name], values[name], scope)))
+        this.#remove(copy)
   }
 
   get isHolding() {
     const hasLoaded = this.#loads.some(({ value }) => value !== undefined)
-    return this.#holds.size > 0 || (hasLoaded && this.#opened?.record.reading !== undefined)
+    return this.#holds.size > 0 || (hasLoaded && this.copies?.record.reading !== undefined)
   }
 
   /**
@@ -158,21 +124,22 @@ export class UnsharedData {
    * @param {() => void} update Compares the store with the node.
    */
   async settle(update) {
-    if (this.isHolding) await this.#opened?.record.reading
+    if (this.isHolding) await this.copies?.record.reading
     update()
     if (this.isHolding) await Promise.allSettled(this.#holds.values())
   }
 
   /**
    * Returns whether the store may take over this state. If not, `update` is called later.
-   * @type {(state: Slices, shown: Slices, hasState: boolean) => boolean}
+   * @type {(state: Slices, shown: Slices) => boolean}
    */
-  allows(state, shown, hasState) {
+  allows(state, shown) {
+    const { hasState, host, model } = this.#replica
     if (hasState) this.#firstState ??= state
-    if (!this.#opened) return true
-    const { node, record } = this.#opened
+    if (!this.copies) return true
+    const { record } = this.copies
     if (this.#loads.length > 0) {
-      const committed = /** @type {Slices} */ (hostOf(node)?.committed())
+      const committed = /** @type {Slices} */ (host?.committed())
       /** @param {Part} part */
       const isReplaced = ({ name, path, scope }) =>
         isWritten(committed, name) ||
@@ -180,7 +147,7 @@ export class UnsharedData {
       const loaded = this.#loads.filter(({ value }) => value !== undefined).map(({ name }) => name)
       // The loaded paths that shared data has not replaced yet. They are not recorded as loaded, so
       // that the next page checks them if this one closes first.
-      const unchecked = this.#model.parts
+      const unchecked = model.parts
         .filter((part) => loaded.includes(part.name) && !isReplaced(part))
         .map(({ name }) => name)
       const due = this.#loads.filter(
@@ -189,21 +156,16 @@ export class UnsharedData {
       if (record.reading) return due.every(({ value }) => value === undefined)
       this.#keep(due, shown, record, committed)
     }
-    for (const copy of this.#copies) {
+    for (const copy of this.copies.mine) {
       const isDue = Object.keys(copy.values).every((name) => isWritten(state, name))
-      if (isDue && !this.#reviewed.has(copy)) this.#review(copy)
+      if (isDue && !this.#reviewed.has(copy.values)) this.#review(copy)
     }
     return this.#holds.size === 0
   }
 
-  get #copies() {
-    const record = this.#opened?.record
-    return record?.stored.copies.filter(record.isMine) ?? []
-  }
-
   /** @param {Slices} values */
   #partsOf(values) {
-    return this.#model.parts.filter(({ name, isSynced }) => isSynced && name in values)
+    return this.#replica.model.parts.filter(({ name, isSynced }) => isSynced && name in values)
   }
 
   /**
@@ -215,23 +177,16 @@ export class UnsharedData {
     return this.#partsOf(values).filter(test).length === Object.keys(values).length
   }
 
-  /** @type {(part: Part, shared: unknown, copy: Omit<Copy, 'owner'>) => Union} */
-  #union({ name, path, scope }, shared, { values, initial }) {
-    if (initial?.includes(name)) return union(shared, values[name], UNKNOWN_DEFAULTS, scope)
-    const defaults = getIn(this.#page.defaults(), path)
-    return union(shared, values[name], defaults && toStorable(defaults, scope), scope)
-  }
-
   /** @type {(part: Part, copy: Omit<Copy, 'owner'>, state: Slices) => boolean} */
   #isShared(part, copy, state) {
-    const { name, path } = part
+    const { name } = part
     const { merge } = state[META]
     if (!isWritten(state, name)) return false
     if (isOrigin(merge, name, copy.values[name])) return true
-    return this.#union(part, getIn(state, path), copy).isContained
+    return Boolean(this.copies?.unite(state, copy, part).isContained)
   }
 
-  /** @type {(loads: Load[], shown: Slices, record: StoreRecord, committed: Slices) => void} */
+  /** @type {(loads: Load[], shown: Slices, record: DeviceRecord, committed: Slices) => void} */
   #keep(loads, shown, record, committed) {
     const { owner } = record
     const known = this.#earlier.filter(record.isMine)
@@ -274,7 +229,7 @@ export class UnsharedData {
       values: Object.fromEntries(edited),
       ...(initial.length > 0 && { initial }),
     }
-    const storing = record.edit((stored) => ({
+    const storing = record.update((stored) => ({
       ...stored,
       loads: first.reduce(
         (all, { name, source }) => including(all, { owner, name, source }),
@@ -283,7 +238,7 @@ export class UnsharedData {
       copies: isShared ? stored.copies : including(stored.copies, copy),
     }))
     if (isShared || !storing) return void storing?.catch(() => {})
-    this.#holds.set(copy, storing)
+    this.#holds.set(copy.values, storing)
     storing.then(
       () => this.#release(copy),
       (error) =>
@@ -294,60 +249,33 @@ export class UnsharedData {
   }
 
   /** @param {Copy} copy */
-  #release(copy) {
-    if (this.#holds.delete(copy)) this.#page.update()
+  #release({ values }) {
+    if (this.#holds.delete(values)) this.#replica.update()
   }
 
   /** @param {Copy} copy */
   #remove(copy) {
-    const removing = this.#opened?.record.edit((stored) => ({
-      ...stored,
-      copies: stored.copies.filter((other) => !isEqual(other, copy)),
-    }))
+    this.copies?.replace(copy)?.catch(() => {})
     queueMicrotask(() => this.#release(copy))
-    return removing
   }
 
   /**
-   * Reports a copy to the app, unless the shared data contains all of it once this page's pending
+   * Offers a copy to the app, unless the shared data contains all of it once this page's pending
    * changes have settled.
    * @param {Copy} copy
    */
   async #review(copy) {
-    if (!this.#opened) return
-    const { node, tell } = this.#opened
-    this.#reviewed.add(copy)
-    const isReady = await node.ready.then(
+    const [{ node }, { values }] = [this.#replica, copy]
+    this.#reviewed.add(values)
+    const isReady = await node?.ready.then(
       () => node.settled().then(() => node.status().phase === 'member'),
       () => false,
     )
-    if (!isReady || !this.#copies.includes(copy)) return
-    const { values } = copy
-    const state = provisionalOf(node)
-    if (this.#all(copy, (part) => this.#isShared(part, copy, state)))
-      return void this.#remove(copy)?.catch(() => {})
-    const names = Object.keys(values)
-    if (!names.every((name) => isWritten(state, name))) return void this.#reviewed.delete(copy)
-    const paths = names.map((name) => ({ name, path: name.split('.') }))
-    const discard = async () => void (await this.#remove(copy))
-    const add = () => this.#page.edit((shared) => this.#combine(shared, copy)).then(discard)
-    call(tell, { data: this.#page.toState(writeParts(paths, {}, values)), add, discard })
-  }
-
-  /** @type {(shared: Slices, copy: Copy) => [Slices, Dropped[]]} */
-  #combine(shared, copy) {
-    const { values } = copy
-    const parts = this.#partsOf(values)
-    const results = Object.entries(values).map(([name, value]) => {
-      const part = parts.find((part) => part.name === name)
-      const dropped = [{ path: name.split('.'), value }]
-      return part
-        ? { name, ...this.#union(part, shared[name], copy) }
-        : { name, value: undefined, dropped }
-    })
-    return [
-      Object.fromEntries(results.map(({ name, value }) => [name, value])),
-      results.flatMap(({ dropped }) => dropped),
-    ]
+    if (!isReady || !this.copies?.mine.includes(copy)) return
+    const state = this.#replica.provisional()
+    if (this.#all(copy, (part) => this.#isShared(part, copy, state))) this.#remove(copy)
+    else if (Object.keys(values).every((name) => isWritten(state, name)))
+      this.copies.offer(copy, this.#tell, () => queueMicrotask(() => this.#release(copy)))
+    else this.#reviewed.delete(values)
   }
 }

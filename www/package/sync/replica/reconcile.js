@@ -26,8 +26,8 @@ import { clone, isContainer, isSameKind, own } from '../data/values.js'
  * @property {WeakMap<object, any>} cache The last result for each object of the node. Only new
  *   objects need comparing.
  * @property {WeakMap<object, any>} [copies] For each large value of the node, a private shallow
- *   copy of its result, which the app cannot sort or change in place. Without `copies`, every part
- *   is compared.
+ *   copy of its result, which a store's app cannot sort or change in place. Frozen results need none.
+ *   Without `copies`, every part is compared.
  * @property {number} rechecks How many more values are compared despite a cached result, in case a
  *   reducer has mutated them.
  * @property {boolean} isOrdered Whether the order of keys counts. A field that was cleared and set
@@ -63,11 +63,12 @@ export const reconcile = (shown, next, scope, pass, previous) => {
 }
 
 /**
- * Removes and returns the private copy for the node's previous value. The caller updates it in
+ * The result for the node's previous value. A private copy is removed, and the caller updates it in
  * place to match the next value.
  * @type {(pass: Pass, previous: any) => any}
  */
-const takeCopy = ({ copies }, previous) => {
+const takeCopy = ({ copies, cache, freezes }, previous) => {
+  if (freezes) return copies && (cache.get(previous) ?? previous)
   const copy = copies?.get(previous)
   copies?.delete(previous)
   return copy
@@ -103,7 +104,7 @@ const reconcileList = (old, next, scope, pass, previous) => {
   // The list that the store should show. Where an item's result is not known yet, it has the node's
   // own item for now.
   const items = inNode
-    ? patchList(copy, inNode, true)
+    ? patchList(copy, inNode, !pass.freezes)
     : next.map((item) => (pass.rechecks <= 0 && pass.cache.get(item)) || item)
   const { removed, added: unknown } = scanLists(old ?? [], items)
 
@@ -119,7 +120,7 @@ const reconcileList = (old, next, scope, pass, previous) => {
     added.set(index, items[index])
   }
 
-  const isPrivate = pass.copies && items.length >= LARGE
+  const isPrivate = pass.copies && !pass.freezes && items.length >= LARGE
   if (isPrivate) pass.copies?.set(next, items)
   const unchanged = [...added].filter(([index, item]) => removed.get(index) === item)
   if (old && unchanged.length === added.size && added.size === removed.size) return old
@@ -140,19 +141,22 @@ const reconcileLarge = (old, next, scope, pass, previous) => {
   const copy = old && takeCopy(pass, previous)
   if (!copy || !mayPatch(keysOf(next), scope)) return undefined
   const keys = keysOf(next)
-  const touched = [differenceOf(previous, next), scanObjects(copy, old)].flatMap(
-    ({ removed, added }) => [...removed.keys(), ...added.keys()],
-  )
+  const touched = [
+    differenceOf(previous, next),
+    (pass.freezes ? differenceOf : scanObjects)(copy, old),
+  ].flatMap(({ removed, added }) => [...removed.keys(), ...added.keys()])
   /** @type {[string, unknown][]} */
   const values = [...new Set(touched)].map((key) => [
     key,
     reconcile(own(old, key), own(next, key), enter(scope, key), pass, own(previous, key)),
   ])
-  for (const [key, value] of values)
-    if (value === undefined) delete copy[key]
-    else copy[key] = value
-  rememberKeys(copy, keys)
-  pass.copies?.set(next, copy)
+  if (!pass.freezes) {
+    for (const [key, value] of values)
+      if (value === undefined) delete copy[key]
+      else copy[key] = value
+    rememberKeys(copy, keys)
+    pass.copies?.set(next, copy)
+  }
   const hasSameOrder = () => keysOf(old) === keys || isEqual(sharedKeys(old, scope), keys)
   const isOld = values.every(([key, value]) => value === own(old, key))
   return isOld && (!pass.isOrdered || hasSameOrder()) ? old : patchObject(old, values, keys)
@@ -187,7 +191,7 @@ const reconcileObject = (old, next, scope, pass, previous) => {
     isNext &&= value === given
     return value
   })
-  if (pass.copies && mayPatch(keys, scope))
+  if (pass.copies && !pass.freezes && mayPatch(keys, scope))
     pass.copies.set(next, Object.fromEntries(keys.map((key, i) => [key, values[i]])))
   if (old && isOld) {
     const oldKeys = sharedKeys(old, scope)

@@ -6,15 +6,15 @@ import { warnOnce } from '../../common/warn-once.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { isContainer } from '../data/values.js'
-import { Connection } from './connection.js'
-import { leaveRooms } from './store-record.js'
+import { leaveRooms } from '../replica/device-record.js'
+import { StoreConnection } from './store-connection.js'
 
 /** @import { Conflux } from '../../api/context.js' */
 /** @import { ChannelOptions } from '../../common/options.js' */
 /** @import { StoreNode } from '../../types/stores.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Model, StoreOptions } from '../node/node-options.js' */
-/** @import { Host } from './connection.js' */
+/** @import { StoreAdapter } from './store-connection.js' */
 
 /** @param {Model} model */
 const namesOf = ({ parts }) => JSON.stringify(parts.map(({ name, isSynced }) => [name, isSynced]))
@@ -26,13 +26,13 @@ const namesOf = ({ parts }) => JSON.stringify(parts.map(({ name, isSynced }) => 
  * @param {StoreOptions & { autoConnect?: boolean }} options
  * @param {(options: StoreOptions) => [Model, StoreOptions]} split Returns the model
  *   and the node's options.
- * @param {Omit<Host, 'warn'>} store
+ * @param {Omit<StoreAdapter, 'warn'>} store
  */
 export const bindStore = (conflux, { autoConnect = true, ...options }, split, store) => {
   if (typeof conflux !== 'function') throw invalid('`conflux` is required')
   const warn = warnOnce()
-  /** @type {Host} */
-  const host = {
+  /** @type {StoreAdapter} */
+  const adapter = {
     ...store,
     warn,
     rejected(action, error) {
@@ -84,21 +84,21 @@ export const bindStore = (conflux, { autoConnect = true, ...options }, split, st
   }
 
   const binding = {
-    connection: new Connection(split(options)[0], host, true),
+    connection: new StoreConnection(split(options)[0], adapter, true),
     warn,
     start: () => autoConnect && binding.controls.connect(),
     /** @type {(before: Slices, after: Slices, label: string, action?: Action) => void} */
-    edit(before, after, label, action) {
-      binding.connection.edit(before, after, label, action)
-      if (checksEdits && !binding.connection.closed) checkEdit(before, after, label)
+    share(before, after, label, action) {
+      binding.connection.share(before, after, label, action)
+      if (checksEdits && !binding.connection.replica.closed) checkEdit(before, after, label)
     },
     /** Disconnects, and hides what the browser has stored of this store's rooms. */
     logout() {
-      binding.connection.flush()
+      binding.connection.replica.queue.flush()
       const left = leaveRooms(conflux, [...nodes], binding.connection.model)
       nodes.clear()
       binding.connection.close(left)
-      host.changed([])
+      store.changed([])
     },
     /**
      * The members that are added to the app's store. Enhancers copy these properties, so `node` and
@@ -111,6 +111,7 @@ export const bindStore = (conflux, { autoConnect = true, ...options }, split, st
       /** @param {Partial<StoreOptions & { channel: ChannelOptions }>} [changes] */
       connect(changes = {}) {
         const old = binding.connection
+        const { closed, node: oldNode } = old.replica
         // A room has no `cluster`.
         const merged = {
           ...options,
@@ -122,22 +123,23 @@ export const bindStore = (conflux, { autoConnect = true, ...options }, split, st
           namesOf(model) === namesOf(old.model) &&
           Object.keys(changes).every((name) => name === 'shared')
         const next =
-          old.closed || (old.node && !isHotReload) ? new Connection(model, host, false) : old
+          closed || (oldNode && !isHotReload) ? new StoreConnection(model, adapter, false) : old
         Object.assign(next.model, model)
         // Wrong options throw here, and the old connection stays.
-        if (!next.node) next.open(conflux, rest)
+        if (!next.replica.node) next.open(conflux, rest)
+        const node = /** @type {StoreNode<any>} */ (next.replica.node)
         options = merged
-        Object.assign(this, { node: next.node, undo: next.undo })
-        nodes.add(/** @type {StoreNode<any>} */ (next.node))
+        Object.assign(this, { node, undo: next.undo })
+        nodes.add(node)
         if (next !== old) {
-          binding.controls.disconnect().then(() => old.node && nodes.delete(old.node))
+          binding.controls.disconnect().then(() => oldNode && nodes.delete(oldNode))
           binding.connection = next
         }
-        return /** @type {StoreNode<any>} */ (next.node)
+        return node
       },
       disconnect() {
         const closed = binding.connection.close()
-        host.changed([])
+        store.changed([])
         return closed
       },
       /** @param {Slices | undefined} state */

@@ -1,4 +1,4 @@
-// The part of a store's connection that a bound text field uses. The field gets this object from
+// The part of a replica that a bound text field uses. The field gets this object from
 // the node, because `conflux-wasm/text` is bundled without the merge engine.
 import { decodeKey, encodeKey } from '../data/converter.js'
 import { enter, idOf, isLocal, kindOf } from '../data/scope.js'
@@ -6,20 +6,10 @@ import { sharedTextOf } from '../merge/text-history.js'
 import { baselineAt } from '../merge/text-writer.js'
 
 /** @import { Id, Scope } from '../data/scope.js' */
-/** @import { Slices } from '../data/values.js' */
 /** @import { Cell } from '../merge/cell.js' */
 /** @import { Path } from '../merge/identity.js' */
-/** @import { MergeWriter } from '../merge/merge-writer.js' */
 /** @import { Input } from '../merge/text-writer.js' */
-/** @import { Model } from '../node/node-options.js' */
-
-/**
- * @typedef {object} Page
- * @property {() => void} flush
- * @property {() => boolean} hasUnsent
- * @property {() => Slices | undefined} committed
- * @property {() => { group(options: object): () => void } | undefined} undo
- */
+/** @import { Replica } from './replica.js' */
 
 /** @type {(cell: Cell) => Id[]} */
 export const idPathOf = (cell) => {
@@ -33,17 +23,13 @@ export const idPathOf = (cell) => {
 export class TextAccess {
   #model
   #writer
-  #connection
+  #replica
 
-  /**
-   * @param {Model} model
-   * @param {MergeWriter} writer
-   * @param {Page} connection
-   */
-  constructor(model, writer, connection) {
-    this.#model = model
-    this.#writer = writer
-    this.#connection = connection
+  /** @param {Replica} replica */
+  constructor(replica) {
+    this.#model = replica.model
+    this.#writer = replica.sender.writer
+    this.#replica = replica
   }
 
   get rules() {
@@ -52,7 +38,7 @@ export class TextAccess {
 
   /** Whether the running handler has changed the store. Such a change is sent in a microtask. */
   get hasUnsent() {
-    return this.#connection.hasUnsent()
+    return this.#replica.queue.open !== undefined
   }
 
   /** The app's data as JSON, without the edits that have not been sent. */
@@ -113,7 +99,7 @@ export class TextAccess {
       cell = cell.isList ? cell.at(Number(key)) : cell.field(`${key}`)
     }
     const { path } = cell
-    const baseline = baselineAt(cell, this.#connection.committed())
+    const baseline = baselineAt(cell, this.#replica.writeContext().committed)
     return { shared: sharedTextOf(cell), baseline, path }
   }
 
@@ -123,7 +109,7 @@ export class TextAccess {
    */
   follow(path) {
     const cell = this.#writer.draft.find(path)
-    return cell && idPathOf(cell).slice(this.#model.root ? 1 : 0)
+    return cell && this.#replica.layout.appPath(idPathOf(cell))
   }
 
   /**
@@ -131,7 +117,7 @@ export class TextAccess {
    * @param {boolean} continuesStep
    */
   group(continuesStep) {
-    return this.#connection.undo()?.group({ continuesStep })
+    return Object(this.#replica.undo).group?.({ continuesStep })
   }
 
   /**
@@ -142,7 +128,7 @@ export class TextAccess {
     this.#writer.input = input
     try {
       set()
-      this.#connection.flush()
+      this.#replica.queue.flush()
     } finally {
       this.#writer.input = undefined
     }

@@ -26,7 +26,7 @@ import { inverseOf, tryChange } from './try-change.js'
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Migration } from '../merge/migration-runs.js' */
 /** @import { Edit, PackedEdit } from '../merge/operations.js' */
-/** @import { UnsavedWork } from '../merge/unsaved-work.js' */
+/** @import { AuthoredValues } from '../merge/authored-values.js' */
 /** @import { Model } from '../node/node-options.js' */
 /** @import { Applied } from './try-change.js' */
 /**
@@ -34,7 +34,7 @@ import { inverseOf, tryChange } from './try-change.js'
  * @param {Model} model
  * @param {(slices: any, from: number) => any} migrate The app's option `migrate`.
  * @param {(state: Slices, change: Action) => Slices} reduce
- * @param {UnsavedWork} [unsaved] A document's notes, from which it reports rejected edits.
+ * @param {AuthoredValues} [authored] A document's notes, from which it reports rejected edits.
  * @returns {MigrateChanges}
  */
 
@@ -127,16 +127,16 @@ class Conversion {
    * @type {Map<string, PackedEdit[][]>}
    */
   #inverses = new Map()
-  #unsaved
+  #authored
 
   /**
    * @param {Model} model
    * @param {(slices: Slices) => Slices} migrate
    * @param {Slices} stored
    * @param {Action[]} changes
-   * @param {UnsavedWork} [unsaved]
+   * @param {AuthoredValues} [authored]
    */
-  constructor(model, migrate, stored, changes, unsaved) {
+  constructor(model, migrate, stored, changes, authored) {
     const synced = model.parts.filter(({ isSynced }) => isSynced)
     /** @param {string} json */
     const run = (json) => {
@@ -150,7 +150,7 @@ class Conversion {
     this.#migration = { run, idNames: ['id', ...idNames], sameRuns: 0 }
     this.#model = model
     this.#stored = stored
-    this.#unsaved = unsaved
+    this.#authored = authored
     this.#old = changes.reduce(withFirstValues, stored)
     this.#runs = this.#firstRuns = this.#runsOn(this.#old)
     const { first } = this.#runs
@@ -203,9 +203,9 @@ class Conversion {
    * @type {(change: Action, state: Slices) => void}
    */
   #noteIds({ edits }, state) {
-    if (!this.#unsaved || !edits) return
+    if (!this.#authored || !edits) return
     const draft = new Draft(state)
-    for (const { path } of splitRuns(edits)) this.#unsaved.noteIds(path, draft)
+    for (const { path } of splitRuns(edits)) this.#authored.noteIds(path, draft)
   }
 
   /**
@@ -302,13 +302,13 @@ class Conversion {
 
 /** @type {ChangeMigrator} */
 export const changeMigrator =
-  (model, migrate, reduce, unsaved) =>
+  (model, migrate, reduce, authored) =>
   async ({ version, json, actions }, changes) => {
     // Only changes can alter a synced path, so other actions are skipped.
     const stored = actions.filter((it) => it?.type === CHANGE).reduce(reduce, JSON.parse(json))
     /** @param {Slices} slices */
     const run = (slices) => migrate(slices, version) ?? slices
-    const conversion = new Conversion(model, run, stored, changes, unsaved)
+    const conversion = new Conversion(model, run, stored, changes, authored)
     const results = []
     for (const change of changes) {
       await new Promise((resolve) => afterOthers(() => resolve(undefined)))

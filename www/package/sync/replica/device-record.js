@@ -1,4 +1,4 @@
-// What a browser remembers of a store in each room or cluster, in IndexedDB.
+// What a browser remembers of a document or store in each room or cluster, in IndexedDB.
 import { jobs } from '../../common/finishing.js'
 import { hostOf } from '../../common/host-of.js'
 import { presumeUser, readLogin } from '../../common/login.js'
@@ -9,6 +9,10 @@ import { presumeUser, readLogin } from '../../common/login.js'
 /** @import { Slices } from '../data/values.js' */
 /** @import { Model } from '../node/node-options.js' */
 /**
+ * @typedef {{ owner: Partial<Stamp>, values: Slices, initial?: string[], sent?: Slices, won?: string[] }} Copy
+ *   See saved-copies.js. `initial` names the values that were a store's initial state.
+ */
+/**
  * @typedef {object} Stored
  * @property {string[]} parts The names of the store's shared parts.
  * @property {{ url: string, room: string }} [room] Set if the browser keeps a cached copy
@@ -16,10 +20,7 @@ import { presumeUser, readLogin } from '../../common/login.js'
  * @property {{ owner: Partial<Stamp>, name: string, source: string }[]} loads The paths that a user
  *   has loaded on this device. Since that load, the app's own storage has only mirrored the shared
  *   data.
- * @property {{ owner: Partial<Stamp>, values: Slices, initial?: string[], sent?: Slices, won?: string[] }[]} copies
- *   See unshared.js. `initial` names the values that were the store's initial state. `sent` has the
- *   committed parts of a document's keys, and `won` the keys that the copy has written first:
- *   see document-load.js.
+ * @property {Copy[]} copies
  * @property {boolean} [tracksInitial] Absent if the record was created by an earlier release, which
  *   did not list the initial state in `loads`.
  */
@@ -43,11 +44,11 @@ const keyOf = ({ options: { channel, cluster } }) =>
 const open = (platform) =>
   platform?.missing() || platform?.isDenied?.() ? undefined : platform?.database?.(DATABASE)
 
-export class StoreRecord {
+export class DeviceRecord {
   #host
   #database
   /** @type {Promise<unknown>} */
-  #lastEdit = Promise.resolve()
+  #lastUpdate = Promise.resolve()
   /** @type {Stored} */
   stored
   /**
@@ -66,7 +67,7 @@ export class StoreRecord {
     this.stored = { ...fields, loads: [], copies: [], tracksInitial: true }
     const isNeeded = fields.room || model.parts.some(({ isSynced }) => isSynced)
     this.#database = isNeeded ? open(host.platform) : undefined
-    this.reading = this.edit((stored) => ({ ...stored, ...fields }))
+    this.reading = this.update((stored) => ({ ...stored, ...fields }))
       ?.catch(() => {})
       .then(() => void (this.reading = undefined))
   }
@@ -85,23 +86,23 @@ export class StoreRecord {
    * @param {(stored: Stored) => Stored} change
    * @returns {Promise<void> | undefined} Nothing if there is no storage.
    */
-  edit(change) {
+  update(change) {
     const [database, known] = [this.#database, this.stored]
     this.stored = change(known)
     if (!database) return undefined
     const key = keyOf(this.#host)
-    // An edit reads before it writes, so it must wait for the previous edit's write.
-    const editing = this.#lastEdit.then(() =>
-      database.edit([key], (all) => (all[key] = change(all[key] ?? known))),
+    // An update reads before it writes, so it must wait for the previous one.
+    const updating = this.#lastUpdate.then(() =>
+      database.update([key], (all) => (all[key] = change(all[key] ?? known))),
     )
-    this.#lastEdit = editing.catch(() => {})
-    return editing.then((stored) => {
+    this.#lastUpdate = updating.catch(() => {})
+    return updating.then((stored) => {
       if (this.reading) this.stored = stored
     })
   }
 
   close() {
-    this.#lastEdit.then(() => this.#database?.close())
+    this.#lastUpdate.then(() => this.#database?.close())
   }
 }
 
@@ -133,7 +134,7 @@ export const leaveRooms = async (conflux, nodes, model) => {
       if (!namesOf(model).some((name) => records[i].parts.includes(name))) continue
       if (!hosts.some((host) => keyOf(host) === key)) await leave(records[i].room)
       // The logout resets the app's storage, so what it loads next is not from this room.
-      await database.edit([key], (all) => void (all[key] &&= { ...all[key], loads: [] }))
+      await database.update([key], (all) => void (all[key] &&= { ...all[key], loads: [] }))
     }
   }
   try {
