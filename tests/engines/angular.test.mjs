@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process'
 import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { after, it } from 'node:test'
-import { testAngular } from '../browser/angular/cases.mjs'
+import { testAngular, testSignalForms } from '../browser/angular/cases.mjs'
 import { serve } from '../browser/static.mjs'
 import { eventually, launch, openContext, openPage } from '../browser/support.mjs'
 import { freePort, packageDir, snippets } from '../node/support.mjs'
@@ -23,6 +23,7 @@ const install = async (name) => {
 }
 
 const oldest = await install('angular-19')
+const withSignalForms = await install('angular-21')
 const folder = await install('angular')
 const inside = (name) => path.join(folder, name)
 await cp(packageDir, inside('node_modules/conflux-wasm'), { recursive: true })
@@ -139,3 +140,4 @@ it('a server renders a first view, and opens nothing', () => {
 })
 
 testAngular('19', browser, oldest)
+testSignalForms(browser, withSignalForms)

@@ -9,13 +9,15 @@ import { serve } from '../static.mjs'
 import { eventually, openContext, openPage } from '../support.mjs'
 import { rules } from './rules.js'
 
-const PACKAGES = ['core', 'common', 'compiler', 'platform-browser'].map((it) => `@angular/${it}`)
+const PACKAGES = ['core', 'common', 'compiler', 'forms', 'platform-browser'].map(
+  (it) => `@angular/${it}`,
+)
 
-const bundle = (folder, hasZone) =>
+const bundle = (folder, hasZone, page = 'page.js') =>
   bundlePage(undefined, {
     entryPoints: undefined,
     stdin: {
-      contents: `${hasZone ? "import 'zone.js'" : ''}; export * from './page.js'`,
+      contents: `${hasZone ? "import 'zone.js'" : ''}; export * from './${page}'`,
       resolveDir: import.meta.dirname,
     },
     // esbuild looks an alias up in the working directory.
@@ -179,3 +181,35 @@ export const testAngular = (major, browser, folder) => {
     test('with', `${title}, and its listeners render`, (site) => service(site, room))
   }
 }
+
+export const testSignalForms = (browser, folder) =>
+  it('a Signal Form edits a frozen list, and keeps the focus when another tab edits it', async (t) => {
+    const script = await bundle(folder, false, 'signal-form.js')
+    const origin = await serve(t, packageDir, { '/app.js': script })
+    const context = await openContext(t, browser)
+    const [bob, ann] = [await openPage(context, origin), await openPage(context, origin)]
+    for (const page of [bob, ann]) {
+      page.on('console', (it) => assert.doesNotMatch(it.text(), /NG0\d+|TypeError/))
+      await page.evaluate("import('/app.js').then((app) => app.started).then(() => board.ready())")
+    }
+    await bob.evaluate("notes.set([{ id: 'a', text: 'Buy' }])")
+    await ann.click('input')
+    for (const [text, edit] of [
+      [' oat', '([note]) => [{ ...note, done: true }]'],
+      [' milk', "([note]) => [{ ...note, done: false }, { id: 'b', text: '' }]"],
+    ]) {
+      await ann.keyboard.type(text)
+      await ann.evaluate('board.settled()')
+      await bob.evaluate(`board.node.read().then(() => notes.update(${edit}))`)
+      await bob.evaluate('board.settled()')
+      await ann.evaluate('board.node.read().then(() => new Promise(requestAnimationFrame))')
+    }
+    await ann.keyboard.type(' today')
+    await bob.waitForFunction("notes()[0].text === 'Buy oat milk today'")
+
+    const added =
+      "((note) => (notes.update((all) => [...all, note]), notes().indexOf(note)))({ id: 'c', text: '' })"
+    assert.equal(await ann.evaluate(added), 2)
+    for (const mutation of ['notes()[0].done = true', 'notes().pop()'])
+      await assert.rejects(ann.evaluate(`(() => { 'use strict'; ${mutation} })()`), /TypeError/)
+  })

@@ -1,5 +1,7 @@
 // Angular signals for documents. They take a document, or a function that returns one.
 import { DestroyRef, NgZone, computed, effect, inject, signal, untracked } from '@angular/core'
+import { scopeOf } from '../sync/data/item-identity.js'
+import { fromView, toView } from './angular-items.js'
 import { hooksFor, internalsOf, keyOf, ownDocument, subscribeTo } from './bindings.js'
 
 export { withFirstView } from './bindings.js'
@@ -68,14 +70,19 @@ export const sharedPresence = (from) => /** @type {any} */ (usePresence(from))
 /** @type {typeof api.sharedSignal} */
 export const sharedSignal = (shared, key) => {
   const current = computed(() => now(shared))
-  const source = { ...keyOf(key, 'sharedSignal'), watch: subscribeTo }
+  const ofKey = keyOf(key, 'sharedSignal')
+  /** @type {unknown} */
+  let view
+  /** @param {any} from */
+  const read = (from) => (view = toView(ofKey.read(from), view, scopeOf(from, [key])))
+  const source = { ...ofKey, read, watch: subscribeTo }
   const value = /** @type {Signal<any>} */ (signalOf(current, source))
   const latest = () => untracked(() => source.read(current()))
   /** @param {unknown} next */
   const set = (next) => {
     signal(null).set(null) // throws where Angular forbids writes, as in `computed` or a template
     latest() // throws without a document
-    untracked(() => current().set(key, next))
+    untracked(() => current().set(key, fromView(next)))
   }
   /** @param {(value: any) => unknown} change */
   const update = (change) => set(change(latest()))
