@@ -181,6 +181,27 @@ export const createSteps = (seed, { without, users = USERS, visitors: hasVisitor
     yield setLink(page.user, 'up')
   }
 
+  /** One user deletes a card, and undoes and redoes that, while others type in it without waiting. */
+  async function* race(page, viewOf) {
+    const card = pick(cardsOf((await viewOf(page))?.shown ?? { columns: [] }))
+    if (!card) return
+    const rival = rivalOf(page.user)
+    const away = random(2) && pick([page, rival]).user
+    async function* typing() {
+      const view = await viewOf(rival)
+      const shown = view && !view.isHolding && findCard(view.shown, card.id)
+      for (const step of shown ? type(shown) : []) yield { ...rival, ...step, hurry: true }
+    }
+    if (away) yield setLink(away, pick(OUTAGES))
+    const commands = ['delete', 'undo', 'redo', 'undo', 'redo', 'undo'].slice(0, 2 + random(5))
+    for (const command of commands) {
+      if (random(3)) yield* typing()
+      yield { ...page, do: command, card: card.id, hurry: random(3) > 0 }
+    }
+    yield* typing()
+    if (away) yield setLink(away, 'up')
+  }
+
   /** A user edits a card in a form and saves it once or twice, while others go on with that card. */
   async function* form(page, viewOf) {
     if (!(await viewOf(page))) yield { ...page, do: 'reload' }
@@ -267,6 +288,7 @@ export const createSteps = (seed, { without, users = USERS, visitors: hasVisitor
     const page = pageOf(pick(users))
     if (mayRelease() && sometimes('link', 9)) return trip(pick(users), viewOf)
     if (sometimes('form', 6)) return form(page, viewOf)
+    if (has('delete') && sometimes('undo', 6)) return race(page, viewOf)
     if (sometimes('link', 5)) return collision(page, viewOf)
     return anything(page)
   }
