@@ -1,12 +1,15 @@
 // A writer, a watcher or a server of edits.mjs.
 import { once } from 'node:events'
+import { Session } from 'node:inspector/promises'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { setImmediate as nextTask } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import WebSocket, { WebSocketServer } from 'ws'
 
-const { role, library, folder, data, size, hasMethod, storage, port } = JSON.parse(process.argv[2])
+const { role, library, folder, data, size, hasMethod, countsCalls, storage, port } = JSON.parse(
+  process.argv[2],
+)
 const entry = (name) => import(pathToFileURL(path.join(folder, `${name}.js`)).href)
 
 const idOf = (i) => `r${(1e6 + i * 104_729).toString(36)}`
@@ -163,6 +166,14 @@ const LIBRARIES = {
   }),
 }
 
+// V8 counts the calls only of functions that it compiles after this.
+const profiler = new Session()
+if (countsCalls) {
+  profiler.connect()
+  await profiler.post('Profiler.enable')
+  await profiler.post('Profiler.startPreciseCoverage', { callCount: true })
+}
+
 const { serve, join } = LIBRARIES[library]
 const user = role === 'server' ? undefined : await join()
 let [edits, lastCount] = [0, 0]
@@ -173,6 +184,13 @@ const COMMANDS = {
     globalThis.gc()
     const { heapUsed, external } = process.memoryUsage()
     return (heapUsed + external) / 1e6
+  },
+  /** The calls of the library's functions since this was last asked. */
+  async calls() {
+    const { result } = await profiler.post('Profiler.takePreciseCoverage')
+    const isOwn = ({ url }) => (folder ? url.includes(folder) : /\/(yjs|lib0)\//.test(url))
+    const functions = result.filter(isOwn).flatMap((script) => script.functions)
+    return functions.reduce((sum, { ranges }) => sum + ranges[0].count, 0)
   },
   async edit(name, { most, ms }) {
     const [first, end] = [edits, performance.now() + ms]

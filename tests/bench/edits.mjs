@@ -12,7 +12,7 @@ export const compares =
   'update with `set`, which is counted, and waits for each acknowledgement. 1,000 edits come first, or as many as fit into 10 s, so that V8 has ' +
   'compiled the code. With `local`, each record has local properties, as in React Flow. Yjs has a minimal server without storage. With plain ' +
   'copies, there is no library, and each process spreads the map once. Memory is the heap and the buffers of each process after two edits. ' +
-  'A method runs in the writer and on the server.'
+  'A method runs in the writer and on the server. Function calls are those of the library’s JavaScript, as V8’s precise coverage counts them.'
 
 const PROCESS = fileURLToPath(new URL('edits-process.mjs', import.meta.url))
 const [YJS, COPIES] = ['Yjs', 'Plain copies']
@@ -115,9 +115,24 @@ const measureMemory = async ({ results }, subject) => {
   await room.close()
 }
 
+const countCalls = async ({ results }, subject) => {
+  const room = await openRoom({ ...subject, data: 'list', size: 100, countsCalls: true })
+  const { writer } = room.processes
+  const edit = () => writer.ask('edit', 'one field', { most: 100, ms: 60_000 })
+  await edit()
+  await writer.ask('calls')
+  const count = await edit()
+  const calls = (await writer.ask('calls')) / count
+  results.add('function calls of the writer, list of 100', subject.who, 'calls', calls, YJS)
+  await room.close()
+}
+
 export default async (bench) => {
   const only = new RegExp(process.env.CONFLUX_ONLY ?? '')
   for (const group of GROUPS)
     if (only.test(`${group.edits}, ${group.data}`)) await measureGroup(bench, group)
+  if (only.test('calls'))
+    for (const subject of [...BUILD_SUBJECTS, { who: YJS, library: YJS }])
+      await countCalls(bench, subject)
   if (only.test('memory')) for (const subject of BUILD_SUBJECTS) await measureMemory(bench, subject)
 }
