@@ -244,6 +244,21 @@ it('keeps a click if the core crashes while the page closes, as after an abort i
   await expectState(await open(context, room('aborted')), ['a'])
 })
 
+it('also if its journal opens between `beforeunload` and the crash', async (t) => {
+  const context = await newContext(t)
+  const isFirefox = "void Object.defineProperty(navigator, 'userAgent', { value: 'Firefox' })"
+  const gone = await open(context, room('opening'), isFirefox)
+  await gone.evaluate(`${PAUSED}; ${append('a')}
+    dispatchEvent(new Event('beforeunload'))
+    const { journals, instance } = node[Symbol.for('conflux.context')]
+    journals.opened.then(() => {
+      instance.cause = 'aborted'
+      dispatchEvent(new Event('pagehide'))
+    })`)
+  await gone.reload()
+  await expectState(await open(context, room('opening')), ['a'])
+})
+
 it('a journal that comes back after it was sent runs nothing twice', async (t) => {
   const context = await newContext(t)
   await leaveUnsent(context, room('stale'))

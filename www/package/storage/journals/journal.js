@@ -175,7 +175,10 @@ export class Journal {
 
   /** The page is back, so the tail is needed only until the log has everything. */
   dropTail() {
+    // A page may close while its journal opens, and then only the draft has its performs.
+    const draft = this.kept === 0 ? this.#draft : undefined
     if (!this.database || this.#writing.size + this.#waiting.length === 0) this.saveTail()
+    this.#draft ??= draft
     this.#isBack = true
   }
 
