@@ -80,6 +80,8 @@ it('also if the change was committed before the reload, and arrives in a snapsho
     return true
   })
   connection.set('down')
+  // Only an edit that is made offline carries its whole text, and the page's copy may lose the card.
+  await page.waitForFunction('!board.status().connected')
   await edit(page, TYPE)
   bob.set('cards', [])
   await bob.settled()
