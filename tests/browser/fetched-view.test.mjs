@@ -141,11 +141,11 @@ it('keeps an early save of a form if a drag is canceled after the engine has loa
 
 it('merges each early save of a form on its own', async (t) => {
   const { site, page, loadEngine } = await showView(t)
-  await page.evaluate(async () => {
-    const { saveChanges } = await import('/conflux-wasm/shared.js')
-    for (const to of ['The pla', 'The pila'])
+  for (const to of ['The pla', 'The pila'])
+    await page.evaluate(async (to) => {
+      const { saveChanges } = await import('/conflux-wasm/shared.js')
       saveChanges(window.board, 'title', { from: 'The plan', to })
-  })
+    }, to)
   await site.server.perform('board', 'put', [{ title: 'The Xplan' }])
   loadEngine()
   await page.evaluate('board.settled()')

@@ -2,7 +2,7 @@
 // app does not know.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { concurrently, createShared, openDocuments } from './documents.mjs'
+import { concurrently, entry, openDocuments } from './documents.mjs'
 import { inDevelopment, warnings } from './stores.mjs'
 
 const RULES = { initial: { cards: [], doc: {} }, merge: { 'cards.*.text': { kind: 'text' } } }
@@ -35,7 +35,8 @@ it("errors and warnings have the app's paths, also under its own key `doc`", asy
   assert.deepEqual(paths, ['doc.size', 'cards.a.text', 'doc.seats'])
 })
 
-it('an invalid rule is quoted as it was written', () => {
+it('an invalid rule is quoted as it was written', async () => {
+  const { createShared } = await entry('sharednode')
   for (const [options, message] of [
     [{ merge: { 'a..b': false } }, /`merge` has "a..b"/],
     [{ local: ['cards.*'] }, /`local` has `cards.\*`/],

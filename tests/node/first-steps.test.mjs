@@ -50,13 +50,13 @@ it('a document shows the message of a rejected change', async (t) => {
   assert.deepEqual([shown, board.get()], [['The board is closed'], {}])
 })
 
-it("a document's get() is not frozen, and a mutation in a setter is not shared", async (t) => {
+it('a mutation in a setter throws, and changes nothing', async (t) => {
   const { ann, bob } = await openDocuments(t, { initial: { cards: [] } })
   bob.set('cards', [{ id: 1 }])
   await settle(bob, ann)
-  ann.set('cards', (cards) => (cards.push({ id: 2 }), cards))
+  assert.throws(() => ann.set('cards', (cards) => (cards.push({ id: 2 }), cards)), TypeError)
   await settle(ann, bob)
-  assert.deepEqual([ann.get().cards.length, bob.get().cards.length], [2, 1])
+  assert.deepEqual([ann.get().cards.length, bob.get().cards.length], [1, 1])
 })
 
 it('a move to a slot reports the value that it overwrites', async (t) => {

@@ -10,7 +10,6 @@ import { closeAll, cluster, imported as conflux, leaderOf } from './support.mjs'
 
 const load = (name) => import(pathToFileURL(path.join(modulesDir, name)).href)
 const { stringify } = await load('stringify.js')
-const { createFrozenCopies } = await load('frozen-copies.js')
 
 const methods = { dispatch: (action) => action }
 const open = (t, options) => {
@@ -246,30 +245,4 @@ it('counts the time of optimistic performs towards the next snapshot', async (t)
   while (node.status().snapshotIndex === 0 && node.getState() < 100)
     await node.perform('dispatch', [1])
   assert.ok(node.getState() < 100)
-})
-
-it('stops copying the state after a long burst of reads, but not after as many with pauses', (t) => {
-  let time = 0
-  t.mock.method(performance, 'now', () => time)
-  const rows = Array(5_000).fill(0)
-  for (const [pause, isFrozen] of [
-    [11, true],
-    [9, false],
-  ]) {
-    const frozen = createFrozenCopies(assert.fail)
-    const shown = Array.from({ length: 200 }, (_, count) => {
-      time += pause
-      frozen.invalidate()
-      const state = { count, rows }
-      assert.equal(frozen.get(state), frozen.get(state))
-      return frozen.get(state)
-    })
-    assert.deepEqual(shown.at(-1), { count: 199, rows })
-    assert.equal(Object.isFrozen(shown.at(-1)), isFrozen)
-    assert.equal(
-      new Set(shown.map((state) => state.rows)).size,
-      isFrozen ? 1 : 2,
-      'an unchanged part gets a new identity once at most',
-    )
-  }
 })

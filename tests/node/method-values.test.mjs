@@ -29,7 +29,7 @@ const shared = {
   methods: {
     move(id, x) {
       const { cards } = this.getProvisionalState()
-      return { cards: cards.map((it) => (it.id === id ? { ...it, x } : it)) }
+      return { cards: cards.map((it) => (it.id === id ? { ...it, x, due: new Date(x) } : it)) }
     },
   },
 }
@@ -82,7 +82,7 @@ describe('a method that changes one of 1,000 records converts no other', () => {
     for (const [id, room] of [...'abab'].entries()) {
       counter.count = 0
       const { edits } = await server.perform(room, 'move', [id, 2])
-      assert.equal(edits.length, 1)
+      assert.equal(edits.length, 2)
       assert.ok(counter.count > 0 && counter.count < 50, `${counter.count} conversions`)
     }
   })

@@ -78,7 +78,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
         'slim.d.ts', 'slim.js', 'shell.cjs', 'socket.io.cjs', 'socket.io.d.cts', 'socket.io.d.ts', 'socket.io.js',
         'asks.d.ts', 'undo.js', 'undo.d.ts', 'effects.js', 'effects.d.ts', 'devtools.js', 'devtools.d.ts', 'offline.js', 'bindings.js', 'vue.js', 'vue.d.ts', 'svelte.js', 'svelte.d.ts', 'solid.js', 'solid.d.ts', 'angular.js', 'angular.d.ts', 'timer.js', 'ports.js',
-        ...['bindings', 'browser', 'conflux', 'devtools', 'effects', 'inline', 'offline', 'redux', 'slim', 'svelte', 'undo', 'vue', 'zustand'].map((name) => `${name}.js.map`),
+        ...['angular', 'bindings', 'browser', 'conflux', 'devtools', 'effects', 'inline', 'offline', 'redux', 'slim', 'svelte', 'undo', 'vue', 'zustand'].map((name) => `${name}.js.map`),
       ].toSorted())
     })
 

@@ -18,12 +18,16 @@ afterEach(() => {
   delete globalThis.reportError
 })
 
+/** Like an object of the core, the result has its methods in its prototype. */
+const withMethods = (names, call) =>
+  Object.create(Object.fromEntries(names.map((name) => [name, (...args) => call(name, args)])))
+
 /** Makes the class of a core that notes what it is asked. Each class is an instance of its own. */
 const coreClass = () =>
   class Core {
     /** Connects once. */
     static connection() {
-      return new Proxy({}, { get: () => (event) => (event === 'start' ? ['connect'] : undefined) })
+      return withMethods(['handle', 'deadline', 'restart', 'free'], (_, [event]) => (event === 'start' ? ['connect'] : undefined))
     }
 
     calls = []
@@ -37,11 +41,13 @@ const coreClass = () =>
     constructor(options, transport, hooks, initial, hidden) {
       Object.assign(this, { options, transport, hooks, hidden, committed: initial, ahead: initial })
       Core.last = this
-      for (const name of ['perform', 'present', 'read', 'destroy', 'close', 'watch', 'simulate', 'receive', 'changed', 'turn', 'free']) {
+      for (const name of ['perform', 'present', 'read', 'destroy', 'close', 'watch', 'simulate', 'receive', 'changed', 'turn', 'broken', 'restored', 'recorded', 'free']) {
         this[name] = (...args) => {
           this.calls.push([name, ...args])
         }
       }
+      const names = [...Object.keys(this), ...Object.getOwnPropertyNames(Core.prototype)]
+      return withMethods(names, (name, args) => this[name](...args))
     }
 
     state() {

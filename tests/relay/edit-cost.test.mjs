@@ -145,20 +145,23 @@ describe("an edit's work does not grow with the data", () => {
     for (const { pages } of rooms) assert.deepEqual(pages[1].getState(), pages[0].getState())
   })
 
-  // A method gets its own copy of each Date, Map and Set, so this document has none.
   it("in a document's methods", async (t) => {
     const methods = {
       run(name, n) {
         return EDITS[name](this.getProvisionalState(), n)
       },
     }
-    const rooms = []
-    for (const size of [SMALL, LARGE])
+    const [rooms, withDates] = [[], []]
+    for (const size of [SMALL, LARGE]) {
       rooms.push(await openDocument(t, JSON.parse(JSON.stringify(dataOf(size))), { methods }))
+      withDates.push(await openDocument(t, dataOf(size), { ...RULES, methods }))
+    }
+    const run = (name) => (page, n) => page.perform('run', [name, n])
     for (const name of ['a field in a list', 'a field in a map', 'a move between lists'])
-      await t.test(name, (t) =>
-        assertSameWork(t, rooms, (page, n) => page.perform('run', [name, n])),
-      )
+      await t.test(name, (t) => assertSameWork(t, rooms, run(name)))
+    await t.test('a field beside a date', (t) =>
+      assertSameWork(t, withDates, run('a field in a list')),
+    )
   })
 
   it('in Redux and Zustand stores with `sync`', async (t) => {

@@ -168,7 +168,8 @@ const startOnServer = (context) => {
  */
 const startRefused = (context, why) => {
   const error = fail('UNSUPPORTED', why)
-  stop(context, error, () => ({ ...NOWHERE, phase: 'refused' }))
+  const status = (context.status = { ...NOWHERE, phase: 'refused' })
+  stop(context, error, () => status)
   queueMicrotask(() => notice(context, 'error', error.code, error.message))
 }
 

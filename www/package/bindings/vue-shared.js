@@ -1,14 +1,5 @@
 // Vue's `useShared`.
-import {
-  computed,
-  customRef,
-  effectScope,
-  markRaw,
-  reactive,
-  shallowRef,
-  toValue,
-  watch,
-} from 'vue'
+import { computed, customRef, effectScope, reactive, shallowRef, toValue, watch } from 'vue'
 import { keyOf } from './key-source.js'
 import { MutableState, mutableStateOf } from './mutable/mutable-state.js'
 import { TOUCH } from './mutable/traps.js'
@@ -45,7 +36,6 @@ export const batch = (run) => {
  */
 const vue = {
   wrap: reactive,
-  markRaw,
   trigger: ({ exposed }, key) => (exposed[key] = TOUCH),
   afterTrigger({ exposed }, key, run) {
     const scope = effectScope(true)

@@ -18,8 +18,6 @@ import { trapsOf } from './traps.js'
  *   traps that track reads, for a framework whose `wrap` does not. With them, `trigger` is also
  *   called for the app's own writes.
  * @property {(value: any) => any} wrap Returns an object as the app sees it.
- * @property {(value: object) => void} [markRaw] Excludes a `Map` or `Set` from `wrap`. Otherwise
- *   the framework would render mutations of it, although they are not shared.
  * @property {(branch: Branch, key: PropertyKey) => void} trigger Reruns whatever has read a key.
  * @property {(branch: Branch, key: any, run: () => void) => void} [afterTrigger] For a
  *   framework that triggers a write only after the trap has returned. Calls `run` once it has.
@@ -228,7 +226,6 @@ export class MutableState {
 
   /** @type {(part: unknown) => any} */
   proxyOf(part) {
-    if (part instanceof Map || part instanceof Set) this.reactivity.markRaw?.(part)
     if (!(part instanceof Branch)) return part
     if (!part.proxy) {
       const traps = trapsOf(this, part)

@@ -50,8 +50,11 @@ export const shallowCopy = (value) =>
   Array.isArray(value) ? [...value] : map(value, (part) => part)
 
 /** @type {(a: unknown[], b: unknown[]) => boolean} */
-export const isSameList = (a, b) =>
-  a === b || (a.length === b.length && a.every((item, i) => Object.is(item, b[i])))
+export const isSameList = (a, b) => {
+  if (a.length !== b.length) return false
+  if (a !== b) for (let i = 0; i < a.length; i++) if (!Object.is(a[i], b[i])) return false
+  return true
+}
 
 /** @type {(state: any, keys: string[]) => Record<string, any>} */
 export const pick = (state, keys) => Object.fromEntries(keys.map((key) => [key, state[key]]))

@@ -14,7 +14,7 @@ import { jobs } from '../../common/finishing.js'
 import { freeze } from '../../common/freeze.js'
 import { loginStamp } from '../../common/login.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
-import { pick } from '../data/values.js'
+import { isSameList, pick } from '../data/values.js'
 import { withoutProxies } from '../data/without-proxies.js'
 import { WorkQueue } from '../replica/work-queue.js'
 import { DocumentListeners } from './document-listeners.js'
@@ -702,7 +702,7 @@ export class SharedDocument {
       this.connection?.progress,
       this.connection?.host.announced,
     ]
-    if (now.every((value, i) => value === this.#notified[i])) return this.listeners.catchUp()
+    if (isSameList(now, this.#notified)) return this.listeners.catchUp()
     this.#notified = now
     this.listeners.callAll(isEdit)
   }

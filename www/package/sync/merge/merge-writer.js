@@ -5,7 +5,7 @@ import { CHANGE, jsonBytes } from '../data/change.js'
 import { withDefaults } from '../data/defaults.js'
 import { readParts } from '../data/parts.js'
 import { enter, enterItem, isEqual, kindOf, toShared } from '../data/scope.js'
-import { META, getIn, isContainer, isSameKind, own, pick } from '../data/values.js'
+import { META, getIn, isContainer, isSameKind, isSameList, own, pick } from '../data/values.js'
 import { compareParts } from './compare.js'
 import { needsInferredHint } from './conflicts.js'
 import { Draft } from './draft.js'
@@ -317,6 +317,8 @@ export class MergeWriter {
       : compared
     if (fits && !fits(joinRuns(edits))) return undefined
     noteSent?.()
+    // Merging a field's input may give another text than the page shows.
+    this.#isExact &&= isSameList(edits, compared)
     for (const { name } of changed) this.#shown[name] = after[name]
     if (edits.length === 0) return { names: [], fields: {} }
 

@@ -18,7 +18,7 @@ import {
   scanObjects,
 } from '../../common/difference.js'
 import { enter, enterItem, idOf, isEqual, isLocal, sharedKeys } from '../data/scope.js'
-import { clone, isContainer, isSameKind, own } from '../data/values.js'
+import { clone, isContainer, isSameKind, isSameList, own } from '../data/values.js'
 
 /** @import { Scope } from '../data/scope.js' */
 /**
@@ -124,7 +124,7 @@ const reconcileList = (old, next, scope, pass, previous) => {
   if (isPrivate) pass.copies?.set(next, items)
   const unchanged = [...added].filter(([index, item]) => removed.get(index) === item)
   if (old && unchanged.length === added.size && added.size === removed.size) return old
-  if (isShareable(next, scope, pass) && next.every((item, i) => item === items[i])) return next
+  if (isShareable(next, scope, pass) && isSameList(next, items)) return next
   const result = isPrivate ? [...items] : items
   const reused = new Set(removed.values())
   if (old && ![...added.values()].some((item) => reused.has(item)))

@@ -356,7 +356,7 @@ export class Replica {
 
   /** Sends the queue if there is a node, and rejects all work from now on. */
   close() {
-    if (!this.node) this.closed = Promise.resolve()
+    if (!this.node) this.closed ??= Promise.resolve()
     if (!this.closed || !this.node) this.queue.finish(this.sender.send)
     this.#scheduler?.cancel()
     const delay = this.#logouts === jobs().logouts ? CLOSE_DELAY : 0
