@@ -38,7 +38,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [UPGRADE, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 28] = [
+const SEEDS: [(&str, &str); 31] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -51,6 +51,9 @@ const SEEDS: [(&str, &str); 28] = [
     ("node/state-limit.", "20"),
     ("enhancer-random.", "50"),
     ("browser/oracle.", "20"),
+    ("node/late-engine.", "100"),
+    ("browser/late-engine.", "20"),
+    ("node/deletion-races.", "100"),
     ("browser/ordinary-fields.", "5"),
     ("node/grids.", "150"),
     ("mutable-state.", "30"),
