@@ -12,6 +12,11 @@ const findSwapped = (mark, others, row, laterRow) => {
   return inBoth.find((other) => side(row, other) !== side(laterRow, other))
 }
 
+/** A new item names its two neighbours, and goes last if both are gone: see docs/sync.md. */
+const hasLostNeighbours = (mark, row, laterRow) =>
+  laterRow.at(-1) === mark &&
+  [-1, 1].map((side) => row[row.indexOf(mark) + side]).every((it) => it && !laterRow.includes(it))
+
 /** The cards that somebody has moved. Moving a card past others is the same as moving those. */
 const findMoved = (events) =>
   events
@@ -43,6 +48,8 @@ export function* misplaced({ commits, events }) {
         return !moved.has(other) && between.slice(first).every((it) => it.parents.has(other))
       }
       const row = rowOf(parents, mark)
+      if (last < 0 && edit.step.id === mark && hasLostNeighbours(mark, rowOf(old, mark), row))
+        continue
       const other = findSwapped(mark, row.filter(hasStayed), rowOf(old, mark), row)
       const how = last < 0 ? 'saved' : last < index - 1 ? 'restored' : 'moved'
       if (old.get(mark) !== parents.get(mark)) yield `${mark} was ${how} in ${parents.get(mark)}`
