@@ -27,7 +27,7 @@ const documentPage = (entry) => `export { createShared } from './shared.js'
  * @type {{ name: string, limit: number, code?: string }[]}
  */
 const LIMITS = [
-  { name: 'the main entry with its .wasm', limit: 239_250 },
+  { name: 'the main entry with its .wasm', limit: 239_500 },
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: a document before its first paint`,
     limit: MUTABLE.includes(entry) ? 16_750 : FIRST_PAINT,
@@ -56,8 +56,8 @@ const LIMITS = [
   { name: 'text', limit: 15_000, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 61_750, code: `export { ${ENHANCER} } from './redux.js'` },
-  { name: 'zustand', limit: 58_000, code: "export { shared } from './zustand.js'" },
+  { name: 'redux: the enhancer', limit: 62_000, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'zustand', limit: 58_250, code: "export { shared } from './zustand.js'" },
 ]
 
 /** @param {import('esbuild').BuildOptions} options */

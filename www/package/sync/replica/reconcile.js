@@ -124,7 +124,11 @@ const reconcileList = (old, next, scope, pass, previous) => {
   if (isPrivate) pass.copies?.set(next, items)
   const unchanged = [...added].filter(([index, item]) => removed.get(index) === item)
   if (old && unchanged.length === added.size && added.size === removed.size) return old
-  if (isShareable(next, scope, pass) && isSameList(next, items)) return next
+  const isNext = () =>
+    inNode
+      ? copy === previous && [...added].every(([index, item]) => item === next[index])
+      : isSameList(next, items)
+  if (isShareable(next, scope, pass) && isNext()) return next
   const result = isPrivate ? [...items] : items
   const reused = new Set(removed.values())
   if (old && ![...added.values()].some((item) => reused.has(item)))
