@@ -65,6 +65,19 @@ it('logout() empties another window, with its gesture and its undo history', asy
   assert.deepEqual(await handedBack(page), [['NOT_SENT', [{ path: ['title'], value: 'Dragged' }]]])
 })
 
+it('at the end of a session, a page loses the data together with `hasState`', async (t) => {
+  const { session, page, goOffline } = await setUp(t)
+  await goOffline()
+  await edit(page, "board.set('title', 'The diary of Ann')")
+  await page.evaluate(`void board.subscribe(() => {
+    if (!board.status().hasState) globalThis.firstTitle ??= board.get().title
+  })`)
+  session.user = undefined
+  await page.evaluate('board.node.reconnect()')
+  await page.waitForFunction('globalThis.firstTitle !== undefined')
+  assert.equal(await page.evaluate('firstTitle'), '')
+})
+
 it("an earlier page's `set` is handed back if the value has changed, until dismissed", async (t) => {
   const { connection, carol, page, open, goOffline, saved } = await setUp(t)
   await goOffline()

@@ -227,8 +227,10 @@ export class DocumentConnection {
       notify()
     }
     node.ready.catch(stop)
-    node.on('status', ({ phase, reason }) => {
+    node.on('status', ({ phase, reason, hasState }) => {
       this.progress = `${phase} ${reason}`
+      // The last user's data must not wait for the next comparison.
+      if (this.#wasEmptied && !hasState) this.refresh()
       // `read()` rejects with the error that explains the refusal. Listening for `error` instead
       // would silence the node's own warnings.
       if (phase === 'refused' && !this.#error) node.read().catch(stop)
@@ -523,11 +525,10 @@ export class DocumentConnection {
   status() {
     const { host, node } = this
     const [{ access }, { connected, hasState }] = [host, host.status]
-    const isEmpty = this.#wasEmptied && !hasState
     const handedBack = host.handedBack.entries
     const granted = access === 'judge' || !node.room ? 'write' : access
     return {
-      hasState: this.freshness !== 'early' && !isEmpty,
+      hasState: this.freshness !== 'early' && (hasState || !this.#wasEmptied),
       ...host.unsent,
       ...(handedBack.length > 0 && { handedBack }),
       connected,
