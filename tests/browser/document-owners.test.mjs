@@ -65,18 +65,27 @@ it('logout() empties another window, with its gesture and its undo history', asy
   assert.deepEqual(await handedBack(page), [['NOT_SENT', [{ path: ['title'], value: 'Dragged' }]]])
 })
 
-it('at the end of a session, a page loses the data together with `hasState`', async (t) => {
-  const { session, page, goOffline } = await setUp(t)
-  await goOffline()
-  await edit(page, "board.set('title', 'The diary of Ann')")
-  await page.evaluate(`void board.subscribe(() => {
-    if (!board.status().hasState) globalThis.firstTitle ??= board.get().title
-  })`)
-  session.user = undefined
-  await page.evaluate('board.node.reconnect()')
-  await page.waitForFunction('globalThis.firstTitle !== undefined')
-  assert.equal(await page.evaluate('firstTitle'), '')
-})
+const ENDINGS = {
+  async 'the end of a session'({ session, page }) {
+    session.user = undefined
+    await page.evaluate('board.node.reconnect()')
+  },
+  'a logout': ({ page }) => page.evaluate('background.logout()'),
+  'a logout in another window': async ({ open }) => (await open()).evaluate('background.logout()'),
+}
+
+for (const [ending, end] of Object.entries(ENDINGS))
+  it(`at ${ending}, a page loses the data together with \`hasState\``, async (t) => {
+    const { page, goOffline, ...world } = await setUp(t)
+    await goOffline()
+    await edit(page, "board.set('title', 'The diary of Ann')")
+    await page.evaluate(`globalThis.titles = new Set(), void board.subscribe(() => {
+      if (!board.status().hasState) titles.add(board.get().title)
+    })`)
+    await end({ page, ...world })
+    await page.waitForFunction("titles.has('')")
+    assert.deepEqual(await page.evaluate('[...titles]'), [''])
+  })
 
 it("an earlier page's `set` is handed back if the value has changed, until dismissed", async (t) => {
   const { connection, carol, page, open, goOffline, saved } = await setUp(t)

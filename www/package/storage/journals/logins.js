@@ -114,6 +114,8 @@ export class Logins {
     const { set, writer } = this.#journals
     const { core, tickets, handedBack, empty } = this.#host
     empty()
+    // The core takes turns, and notifies the page, before the performs are discarded.
+    core().hide(true)
     this.#journals.clearShown()
     const sentBefore = core().sentBefore()
     writer.saveTail()
@@ -124,5 +126,6 @@ export class Logins {
     // The app hears of these only when the list is the next user's.
     handedBack.ignored.add(unknown).add(unsent)
     set.rejectPending((ticket) => (writer.isSaved || ticket < sentBefore ? unknown : unsent))
+    core().hide(false)
   }
 }
