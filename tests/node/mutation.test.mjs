@@ -9,7 +9,7 @@ import { Window } from 'happy-dom'
 import { combineReducers, legacy_createStore } from 'redux'
 import { createStore } from 'zustand/vanilla'
 import { disk, members, redux, settle, warnings, zustand } from './stores.mjs'
-import { imported as conflux, packageDir } from './support.mjs'
+import { imported as conflux, packageDir, useNodeEnv } from './support.mjs'
 
 const append = (state = [], action) => (action ? [...state, action] : state)
 const open = (t, options) => {
@@ -111,20 +111,26 @@ for (const code of [
   })
 }
 
-it('finds a reducer that starts to mutate a large state', async (t) => {
-  const warned = warnings(t)
-  const node = open(t, {
-    reduce(state = { rows: Array(5000).fill(0), log: [] }, action) {
-      if (action === 'mutate') state.log.push(action)
-      return { ...state }
-    },
+for (const [how, rows, type] of [
+  ['in any action, up to 10,000 values', 9_900, 'count'],
+  ['in a new type of action, at any size', 200_000, 'log'],
+])
+  it(`production at once finds a reducer that starts to mutate ${how}`, async (t) => {
+    useNodeEnv(t, 'production')
+    const warned = warnings(t)
+    const node = open(t, {
+      reduce(state = { rows: Array(rows).fill(0), log: [], count: 0 }, action) {
+        if (action?.text) state.log.push(action.text)
+        return { ...state, count: state.count + 1 }
+      },
+    })
+    for (let i = 0; i < 31; i++) {
+      await add(node, { type: 'count' })
+      node.getState()
+    }
+    await add(node, { type, text: 'pushed' })
+    assert.deepEqual([node.getState().log, warned.length], [['pushed'], 1])
   })
-  for (const action of [...Array(30).fill('nothing'), ...Array(6).fill('mutate')]) {
-    await add(node, action)
-    node.getState()
-  }
-  assert.deepEqual([node.getState().log.length, warned.length], [6, 1])
-})
 
 it('does not copy a state with `deserialize`', async (t) => {
   const node = open(t, { serialize: (state) => state, deserialize: (state) => state })

@@ -6,10 +6,12 @@
 import { isDevelopment } from '../common/development.js'
 import { classOf } from '../common/json.js'
 
-/** So many of a node's first actions are each followed by a comparison. */
+/** So many of the first actions of each `type` are followed by a comparison. */
 const WATCHED = 20
-/** Later, production compares this many properties and items for each action, on average. */
-const VALUES_PER_ACTION = 1000
+/** Types can be ids, so their number needs a limit. */
+const MAX_TYPES = 1000
+/** After other actions, production compares this many properties and items on average. */
+const VALUES_PER_ACTION = 10_000
 
 /** @param {object} value */
 const shallowCopy = (value) => (Array.isArray(value) ? [...value] : { ...value })
@@ -26,7 +28,9 @@ export const createFrozenCopies = (onMutation) => {
    * @type {WeakSet<object>}
    */
   const constant = new WeakSet()
-  let watched = isDevelopment() ? Infinity : WATCHED
+  const watched = isDevelopment() ? Infinity : WATCHED
+  /** @type {Map<unknown, number>} How many actions of each type have run. */
+  const runs = new Map()
   /** How many values may be compared. It is negative after a large state has been. */
   let credit = 0
   let hasReduced = false
@@ -68,7 +72,7 @@ export const createFrozenCopies = (onMutation) => {
   return {
     /** @param {any} state */
     get(state) {
-      isComparing = hasReduced && (watched-- > 0 || credit >= 0)
+      isComparing = hasReduced && credit >= 0
       hasReduced = false
       if (isComparing) credit = 0
       try {
@@ -78,10 +82,15 @@ export const createFrozenCopies = (onMutation) => {
         return state
       }
     },
-    /** @param {boolean} isSame The reducer has returned its input, which it may have mutated. */
-    noteAction(isSame) {
+    /**
+     * @param {any} action
+     * @param {boolean} isSame The reducer has returned its input, which it may have mutated.
+     */
+    noteAction(action, isSame) {
+      const count = runs.get(action?.type) ?? 0
+      if (count > 0 || runs.size < MAX_TYPES) runs.set(action?.type, count + 1)
       hasReduced = true
-      credit = isSame ? 0 : Math.min(0, credit + VALUES_PER_ACTION)
+      credit = isSame || count < watched ? 0 : Math.min(0, credit + VALUES_PER_ACTION)
     },
   }
 }

@@ -320,7 +320,7 @@ export class Machine {
       this.thrown = error
       throw error
     } finally {
-      this.#frozenCopies?.noteAction(reduced === state)
+      this.#frozenCopies?.noteAction(action, reduced === state)
     }
     const next = this.#serializer.settle(reduced, state, isExact || this.#keepsJson?.(action))
     if (before !== undefined && before !== this.#tellApart(state))
