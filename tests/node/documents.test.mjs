@@ -274,6 +274,23 @@ it('`getState()` has `local` properties only in a key that nobody has edited', a
   assert.deepEqual(ann.getState(), { cards: [{ id: 1 }, { id: 2 }] })
 })
 
+it('an item that another user moves has the `local` properties of its new list', async (t) => {
+  const initial = { todo: [{ id: 1 }], done: [{ id: 2 }, { id: 3 }] }
+  const { ann, bob } = await openDocuments(t, { initial, local: { 'todo.*.selected': false } })
+  bob.set('todo', [{ id: 1, selected: true }])
+  ann.set('done', [{ id: 2 }, { id: 3, text: 'edited' }])
+  await settle(ann, bob)
+  ann.set({ todo: ann.get().done, done: ann.get().todo })
+  await settle(ann, bob)
+  assert.deepEqual(bob.get(), {
+    todo: [
+      { id: 2, selected: false },
+      { id: 3, text: 'edited', selected: false },
+    ],
+    done: [{ id: 1 }],
+  })
+})
+
 it('a second handle with empty `methods` keeps the node of one without', async (t) => {
   const { ann, create } = await openDocuments(t, board)
   const { node } = ann

@@ -59,6 +59,14 @@ const CONFLICT = [
   (page) => page.set('rows', (rows) => rows.with(0, { ...rows[0], n: -1 })),
 ]
 
+/** The previous release leaves a card that another user moves the local properties of its old list. */
+const withoutSelected = (value) => {
+  if (Array.isArray(value)) return value.map(withoutSelected)
+  if (value?.constructor !== Object) return value
+  const entries = Object.entries(value).filter(([key]) => key !== 'selected')
+  return Object.fromEntries(entries.map(([key, part]) => [key, withoutSelected(part)]))
+}
+
 /** Two users act without seeing each other. Returns what all pages have and have been told. */
 const play = async ({ pages: [judge, ...users], toJson }, seed, script) => {
   const order = seed % 2 ? users : users.toReversed()
@@ -73,7 +81,7 @@ const play = async ({ pages: [judge, ...users], toJson }, seed, script) => {
   for (let i = 0; i < 2; i++) await settle(judge, ...users)
   return [judge, ...users].map((page) => ({
     reports: JSON.parse(toJson(page.reports.splice(0))),
-    shown: page.get(),
+    shown: withoutSelected(page.get()),
     // With the keys of list items, and the order of properties.
     stored: toJson(page.node.getState()),
   }))

@@ -18,7 +18,7 @@ import {
   scanObjects,
 } from '../../common/difference.js'
 import { enter, enterItem, idOf, isEqual, isLocal, sharedKeys } from '../data/scope.js'
-import { clone, isContainer, isSameKind, isSameList, own } from '../data/values.js'
+import { clone, isContainer, isPlain, isSameKind, isSameList, own } from '../data/values.js'
 
 /** @import { Scope } from '../data/scope.js' */
 /**
@@ -45,11 +45,23 @@ import { clone, isContainer, isSameKind, isSameList, own } from '../data/values.
 const isShareable = (next, scope, pass) =>
   pass.freezes && scope.local.length === 0 && Object.isFrozen(next)
 
+/**
+ * An object may have moved here from a list that has other local properties.
+ * @type {(scope: Scope, cached: any, next: any) => any}
+ */
+const withLocalOf = (scope, cached, next) => {
+  if (!isPlain(cached)) return cached
+  const missing = localEntries(undefined, next, scope).filter(([key]) => !(key in cached))
+  const kept = Object.entries(cached).filter(([key]) => key in next || isLocal(scope, key))
+  const fits = missing.length === 0 && kept.length === Object.keys(cached).length
+  return fits ? cached : Object.fromEntries([...kept, ...missing])
+}
+
 /** @type {(shown: any, next: any, scope: Scope, pass: Pass, previous?: any) => any} */
 export const reconcile = (shown, next, scope, pass, previous) => {
   if (shown === next || !isContainer(next)) return next
   const cached = pass.cache.get(next)
-  const old = isSameKind(next, shown) ? shown : cached
+  const old = isSameKind(next, shown) ? shown : withLocalOf(scope, cached, next)
   if (cached && cached === old && (pass.rechecks <= 0 || Object.isFrozen(next))) return cached
   if (!old && isShareable(next, scope, pass)) return next
   if (!isSameKind(next, previous)) previous = undefined
@@ -57,7 +69,7 @@ export const reconcile = (shown, next, scope, pass, previous) => {
     ? reconcileList(old, next, scope, pass, previous)
     : (reconcileLarge(old, next, scope, pass, previous) ??
       reconcileObject(old, next, scope, pass, previous))
-  if (pass.freezes && result !== old) Object.freeze(result)
+  if (pass.freezes && result !== shown) Object.freeze(result)
   pass.cache.set(next, result)
   return result
 }
