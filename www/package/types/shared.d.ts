@@ -255,7 +255,7 @@ export interface SharedSource<State> {
 export interface DocumentSource<State, M extends Methods = any> {
   /**
    * The committed state, without unsaved changes. A key that nobody has edited is as in `initial`.
-   * The others have no `local` properties. Do not mutate it.
+   * The others have no `local` properties. It is frozen.
    */
   getState(): State
   /**
