@@ -122,6 +122,10 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   let [requestedAt, revokedAt] = [0, -Infinity]
   /** Counts the requests for a token. Only the latest one's answer counts. */
   let requests = 0
+  /** @type {string | undefined} Whom the latest request has been refused for: `''` is nobody. */
+  let refusedUser
+  /** @type {string | undefined} The token with which this node has last replaced another user. */
+  let reasserted
   /** The relay has revoked the last token that it had accepted. */
   let isRevoked = false
   /** The relay has greeted the current socket. It repeats that in answer to each heartbeat. */
@@ -216,7 +220,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   const act = {
     getToken() {
       const kept = keepsToken && pass && login === loginStamp() ? Promise.resolve(pass) : undefined
-      keepsToken = false
+      ;[keepsToken, refusedUser] = [false, undefined]
       const [early, isRefused] = kept ? [kept] : (takeToken(head, address, options) ?? [])
       isEarlyToken = Boolean(early)
       const [requestedIn, mine] = [loginStamp(), ++requests]
@@ -272,7 +276,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   const handleTokenFailure = (error, isQuiet) => {
     const cause = error ?? new Error('it was rejected without a reason')
     if (isRefusal(cause)) {
-      pass = undefined
+      ;[pass, refusedUser] = [undefined, `${cause.sub ?? ''}`]
       // After a revocation, it is the same user who has lost access.
       if (cause.sub !== undefined || cause.status === 401 || !isRevoked)
         relation.turnedAway(cause.sub === undefined ? undefined : `${cause.sub}`)
@@ -590,16 +594,21 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       deny(401)
       if (line) restart('the user has logged out')
     },
-    async checkUser() {
+    async checkUser(isForgotten) {
       if (!isRoom || !tokens.canChange || !mayConnect()) return
       const known = pass && subjectOf(pass)
       try {
         const next = await new Tokens(token).next()
-        if ((next && subjectOf(next)) !== known) restart('the user has changed')
-        // Another room's refusal may have made the browser forget this user.
-        else if (next && isOpen() && pass && subjectOf(pass) === known) relation.token(next)
-      } catch (error) {
-        if (known !== undefined && isRefusal(error)) restart('the user has changed')
+        if ((next && subjectOf(next)) !== known) return restart('the user has changed')
+        if (!next || !isOpen() || !pass || subjectOf(pass) !== known) return
+        // Another page's late answer, or another room's refusal, has made the browser forget this
+        // user. But two pages may have different users, and must not keep replacing each other's.
+        if (!isForgotten && reasserted === pass) return
+        if (!isForgotten) reasserted = pass
+        relation.token(next)
+      } catch (/** @type {any} */ error) {
+        if (isRefusal(error) && `${error.sub ?? ''}` !== refusedUser)
+          restart('the user has changed')
       }
     },
     askForCopy() {

@@ -32,7 +32,8 @@ import { fail } from './errors.js'
  * @property {() => void} [askForCopy] Has the relay copy the room. A greeting brings the answer.
  * @property {() => void} [changeSecret] Replaces the connection at once, for another secret.
  * @property {() => void} [logOut] Ends the connection of a user who has logged out.
- * @property {() => void} [checkUser] Reconnects if a new token would be another user's.
+ * @property {(isForgotten: boolean) => void} [checkUser] Reconnects if a new token would be another
+ *   user's. `isForgotten`: the browser presumes nobody.
  * @property {() => void} [reconnect] See `node.reconnect()`.
  * @property {() => void} [performed] The user has performed something, which ends a backoff.
  * @property {(id: string) => void} [listen] Also receive frames for another node: a tab may run
@@ -196,7 +197,7 @@ export const deferred = (channel) => {
     askForCopy: channel.askForCopy,
     changeSecret: () => isOpen && channel.changeSecret?.(),
     logOut: channel.logOut,
-    checkUser: () => isOpen && channel.checkUser?.(),
+    checkUser: (isForgotten) => isOpen && channel.checkUser?.(isForgotten),
     performed: () => isOpen && channel.performed?.(),
     reconnect: () => isOpen && channel.reconnect?.(),
     disconnect: () => isOpen && channel.disconnect(),

@@ -86,7 +86,7 @@ export class Journals {
 
   /** @param {string} key Another page has changed this key of localStorage. */
   #handleStored(key) {
-    if (key === USERS_KEY) this.#host.channel.checkUser?.()
+    if (key === USERS_KEY) this.#host.channel.checkUser?.(this.user.isForgotten)
     else if (key.startsWith(HANDED_BACK_PREFIX)) this.refreshStatus()
     else if (key.startsWith(this.set.prefix) && local().getItem(key)) this.#look()
   }

@@ -72,6 +72,11 @@ export class User {
     return this.#owner.certainty === 'away'
   }
 
+  /** Whether new pages would presume nobody. */
+  get isForgotten() {
+    return readLogin().users[this.#url] === undefined
+  }
+
   get isLoggedIn() {
     return !this.hasLoggedOut && !this.isAway
   }
