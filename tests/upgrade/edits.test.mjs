@@ -36,7 +36,7 @@ const openRoom = async (t, channel, room, builds) => {
       if (!names.has(key)) names.set(key, `new key ${names.size}`)
       return names.get(key)
     })
-  return { pages, toJson }
+  return { pages, toJson, lists: new Map(), moved: new Set() }
 }
 
 /** One handler of a user: some updates, perhaps as a gesture, or an undo or redo. */
@@ -60,15 +60,25 @@ const CONFLICT = [
 ]
 
 /** The previous release leaves a card that another user moves the local properties of its old list. */
-const withoutSelected = (value) => {
-  if (Array.isArray(value)) return value.map(withoutSelected)
+const withoutSelected = (value, ids) => {
+  if (Array.isArray(value)) return value.map((item) => withoutSelected(item, ids))
   if (value?.constructor !== Object) return value
-  const entries = Object.entries(value).filter(([key]) => key !== 'selected')
-  return Object.fromEntries(entries.map(([key, part]) => [key, withoutSelected(part)]))
+  const entries = Object.entries(value).filter(([key]) => key !== 'selected' || !ids.has(value.id))
+  return Object.fromEntries(entries.map(([key, part]) => [key, withoutSelected(part, ids)]))
 }
 
 /** Two users act without seeing each other. Returns what all pages have and have been told. */
-const play = async ({ pages: [judge, ...users], toJson }, seed, script) => {
+const play = async ({ pages: [judge, ...users], toJson, lists, moved }, seed, script) => {
+  /** Notes the cards that have entered or left `todo`, the only list in which `selected` is local. */
+  const noteMoves = () => {
+    for (const { todo, done, columns } of [judge, ...users].map((page) => page.get()))
+      for (const list of [todo, done, ...columns.map(({ cards }) => cards)])
+        for (const { id } of list) {
+          if (lists.get(id) === (list !== todo)) moved.add(id)
+          lists.set(id, list === todo)
+        }
+  }
+  noteMoves()
   const order = seed % 2 ? users : users.toReversed()
   for (const [i, page] of order.entries()) {
     page.node.simulate({ isolated: true })
@@ -79,9 +89,10 @@ const play = async ({ pages: [judge, ...users], toJson }, seed, script) => {
     await page.node.settled()
   }
   for (let i = 0; i < 2; i++) await settle(judge, ...users)
+  noteMoves()
   return [judge, ...users].map((page) => ({
     reports: JSON.parse(toJson(page.reports.splice(0))),
-    shown: withoutSelected(page.get()),
+    shown: withoutSelected(page.get(), moved),
     // With the keys of list items, and the order of properties.
     stored: toJson(page.node.getState()),
   }))

@@ -18,6 +18,7 @@ import { isSameList, pick } from '../data/values.js'
 import { withoutProxies } from '../data/without-proxies.js'
 import { WorkQueue } from '../replica/work-queue.js'
 import { DocumentListeners } from './document-listeners.js'
+import { dropTasks, droppedOf, leaveGuard, stepsIn } from './waiting-work.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Presence } from '../../types/index.js' */
@@ -144,7 +145,7 @@ export class SharedDocument {
    * @type {unknown[]}
    */
   #notified = []
-  #asksBeforeLeaving = false
+  #askBeforeLeaving = leaveGuard(() => this.state !== this.held?.base || this.#hasWork)
 
   /**
    * @param {SharedOptions<any>} options
@@ -316,11 +317,9 @@ export class SharedDocument {
     return this.connection || this.#hasWork || this.held || this.firstView?.stored
   }
 
-  /** The steps that wait for the engine, without the marks of gestures. */
+  /** The steps that wait for the engine. */
   get #waiting() {
-    /** @type {any[]} */
-    const steps = this.connection ? [] : this.queue.entries.flatMap((it) => [it.task, ...it.edits])
-    return steps.filter((step) => step?.after ?? step?.drop ?? step?.form)
+    return this.connection ? [] : stepsIn(this.queue)
   }
 
   get #hasWork() {
@@ -354,23 +353,12 @@ export class SharedDocument {
    * @param {any} error
    */
   #dropQueue(error) {
-    const [steps, { state }] = [this.#waiting, this]
-    this.#dropTasks(error)
+    const dropped = droppedOf(this.#waiting, this.state)
+    dropTasks(this.queue, error)
     this.queue.entries = []
     this.queue.flush()
     this.#disconnect()
-    /** @param {string} key */
-    const isEdited = (key) => steps.some(({ before, after }) => after && after[key] !== before[key])
-    const edited = defaultsOf(pick(state, Object.keys(state).filter(isEdited)))
-    const dropped = [...edited, ...steps.flatMap(({ form }) => form?.dropped ?? [])]
     if (dropped.length > 0) this.reject(error, { dropped })
-  }
-
-  /** @param {any} error */
-  #dropTasks(error) {
-    const { queue } = this
-    for (const { task } of queue.entries) task?.drop?.(asUnsent(error))
-    queue.entries = queue.entries.filter(({ task }) => !task?.drop)
   }
 
   /**
@@ -391,7 +379,7 @@ export class SharedDocument {
   #fail(error) {
     this.#error = error
     report(error)
-    this.#dropTasks(error)
+    dropTasks(this.queue, error)
     this.notify()
   }
 
@@ -665,17 +653,6 @@ export class SharedDocument {
     this.notify()
   }
 
-  /** @param {boolean} asks Some work is only in this page's memory. */
-  #askBeforeLeaving(asks) {
-    this.#asksBeforeLeaving = asks
-    globalThis[asks ? 'addEventListener' : 'removeEventListener']?.('beforeunload', this.#ask)
-  }
-
-  /** @param {Event} event */
-  #ask = (event) => {
-    if (this.state !== this.held?.base || this.#hasWork) event.preventDefault()
-  }
-
   notify(isEdit = false) {
     if (this.#isCatchingUp) return
     this.buildStaged()
@@ -690,7 +667,7 @@ export class SharedDocument {
     status.hasState ||= this.interim.source === 'kept' || this.interim.source === 'fetched'
     if (this.held) status.pending++
     const waits = pending || this.held || this.connection?.forms.waiting.length
-    if (Boolean(waits) !== this.#asksBeforeLeaving) this.#askBeforeLeaving(Boolean(waits))
+    this.#askBeforeLeaving(Boolean(waits))
     for (const key in status)
       if (Reflect.get(status, key) !== Reflect.get(this.status, key)) this.status = status
     const now = [
