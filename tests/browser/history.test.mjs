@@ -299,3 +299,36 @@ it('has a timeline that follows `goTo`, under the documented Content-Security-Po
   const moved = 'past.goTo(0).then(() => [position(), playWidth(), errors])'
   assert.deepEqual(await page.evaluate(moved), [0, 44, []])
 })
+
+it("a timeline's Restore waits for the chosen moment, unless the user chooses another", async (t) => {
+  const origin = await serve(t, packageDir, {
+    '/app.js': `${counterApp()}
+      import { openHistory, recordHistory, timeline } from '/history.js'
+      const node = make()
+      recordHistory(node)
+      for (let i = 0; i < 5; i++) await node.perform('add', [1])
+      const past = await openHistory(node)
+      export const [restored, jumps] = [[], []]
+      const goTo = past.goTo.bind(past)
+      past.goTo = (to) => new Promise((resolve) => jumps.push(() => goTo(to).then(resolve)))
+      const onRestore = () => restored.push(past.getState())
+      const { shadowRoot } = document.body.appendChild(timeline(past, { onRestore }))
+      export const slider = shadowRoot.querySelector('input')
+      export const restore = () => shadowRoot.querySelector('.now button').click()
+      export const goBack = (steps) => {
+        slider.value = slider.max - steps
+        slider.dispatchEvent(new Event('input'))
+      }
+      export const arrive = async () => {
+        for (const jump of jumps.splice(0)) await jump()
+        await new Promise((resolve) => setTimeout(resolve))
+        return restored.splice(0)
+      }`,
+  })
+  const page = await openPage(await openContext(t, browser), origin)
+  await importApp(page)
+  await eventually(page, 'slider.max > 0')
+  assert.deepEqual(await page.evaluate('goBack(2), restore(), restore(), arrive()'), [3])
+  assert.deepEqual(await page.evaluate('goBack(3), restore(), goBack(1), arrive()'), [])
+  assert.deepEqual(await page.evaluate('restore(), arrive()'), [4])
+})

@@ -132,6 +132,24 @@ it('a cursor stays on its content through layout, scrolling and zoom, and leaves
   await noCursor(bob)
 })
 
+it('a second finger neither moves a cursor nor takes it away', async (t) => {
+  const [ann, bob] = await openTwo(t)
+  const touch = (type, isPrimary, offset) =>
+    ann.evaluate(`{
+      const main = document.querySelector('main')
+      const { x, y } = main.getBoundingClientRect()
+      const at = { clientX: x + ${offset}, clientY: y + ${offset} }
+      main.dispatchEvent(new PointerEvent('${type}', { pointerType: 'touch', isPrimary: ${isPrimary}, ...at }))
+    }`)
+  await touch('pointerdown', true, 50)
+  await pointsAt(bob, 'main', [50, 50])
+  for (const type of ['pointerdown', 'pointermove', 'pointerleave']) await touch(type, false, 200)
+  await ann.evaluate('node.presence.update({ isDone: true })')
+  await eventually(bob, "JSON.stringify(node.presence.all()).includes('isDone')")
+  await bob.evaluate('new Promise((resolve) => requestAnimationFrame(resolve))')
+  await pointsAt(bob, 'main', [50, 50])
+})
+
 it('a cursor does not glide for a user who prefers reduced motion', async (t) => {
   const [ann, bob] = await openTwo(t, openReducedMotion(t))
   const { x, y } = await boxOf(ann, 'p')

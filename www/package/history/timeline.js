@@ -148,6 +148,8 @@ export const createTimeline = (opening, options = {}) => {
   let jumps = 0
   /** The slider's moment cannot be shown, so the history has stayed at another. */
   let hasFailed = false
+  /** The user has asked to restore the slider's moment while that is loading. */
+  let restoresOnArrival = false
 
   /** @param {() => unknown} work */
   const attempt = async (work) => {
@@ -169,6 +171,8 @@ export const createTimeline = (opening, options = {}) => {
   const moveTo = async (index) => {
     slider.valueAsNumber = index
     const position = slider.value
+    restoresOnArrival = false
+    restore.ariaBusy = null
     jumps++
     const error = await history.goTo(index).catch((error) => error)
     jumps--
@@ -176,7 +180,13 @@ export const createTimeline = (opening, options = {}) => {
     if (slider.value !== position) return
     hasFailed = Boolean(error)
     showMoment()
+    if (restoresOnArrival) restoreShown()
     if (error) throw error
+  }
+  const restoreShown = () => {
+    restoresOnArrival = false
+    restore.ariaBusy = null
+    if (!restore.disabled) attempt(() => options.onRestore?.())
   }
   /** @param {number} index */
   const jump = (index) => {
@@ -293,7 +303,9 @@ export const createTimeline = (opening, options = {}) => {
   more.onclick = () => attempt(loadEarlier)
   restore.onclick = () => {
     setPlaying(undefined)
-    attempt(() => options.onRestore?.())
+    if (jumps === 0) return restoreShown()
+    restoresOnArrival = true
+    restore.ariaBusy = 'true'
   }
   const follow = () => {
     if (jumps === 0 && history.moment) {

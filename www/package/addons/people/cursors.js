@@ -148,6 +148,9 @@ const draw = (layer, element, everybody, options) => {
   if (height > element.clientHeight) layer.element.style.height = `${height}px`
 }
 
+/** @param {PointerEvent} event */
+const isExtraFinger = ({ pointerType, isPrimary }) => pointerType === 'touch' && !isPrimary
+
 /** @type {typeof api.cursors} */
 export const cursors = (element, options) => {
   /** @type {PointerEvent | undefined} */
@@ -168,11 +171,13 @@ export const cursors = (element, options) => {
     sent = `${point}`
     publish(layer.node, { [fieldOf(options)]: point })
   }
+  /** @param {PointerEvent} event */
+  const follow = (event) => isExtraFinger(event) || send(event)
   const unlisten = listen(
     [
-      [element, 'pointermove', send],
-      [element, 'pointerdown', send],
-      [element, 'pointerleave', ({ target }) => target === element && send()],
+      [element, 'pointermove', follow],
+      [element, 'pointerdown', follow],
+      [element, 'pointerleave', (it) => it.target === element && !isExtraFinger(it) && send()],
       [document, 'visibilitychange', () => send()],
       // Other content is now under the pointer.
       [document, 'scroll', () => send(pointer)],
