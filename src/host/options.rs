@@ -140,7 +140,8 @@ fn common(
     let heartbeat = number(options, "heartbeatInterval", 50.0, (1.0, MAX_TIME))?;
     let election_timeout = election_timeout(options, heartbeat)?;
     let most = (1.0, f64::from(1 << 28));
-    let max_action_bytes = number(options, "maxActionBytes", f64::from(1 << 20), most)?;
+    let default = f64::from(store::Config::ACTION_BYTES);
+    let max_action_bytes = number(options, "maxActionBytes", default, most)?;
     let version = number(options, "version", 1.0, (1.0, f64::from(u32::MAX)))?;
     let is_service = flag(options, "isService", false)?;
     let defers_changes = flag(options, "defersChanges", false)?;

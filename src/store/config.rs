@@ -54,7 +54,7 @@ pub struct Config {
 impl Default for Config {
     fn default() -> Self {
         Self {
-            max_action_bytes: 1 << 20,
+            max_action_bytes: Self::ACTION_BYTES as usize,
             max_message_bytes: 256 << 10,
             max_frame: usize::MAX,
             max_pending_bytes: 16 << 20,
@@ -75,6 +75,8 @@ impl Default for Config {
 }
 
 impl Config {
+    /// The default of `max_action_bytes`. It leaves room for the paths and keys of 4 MiB of data.
+    pub const ACTION_BYTES: u32 = 6 << 20;
     /// A server's `changes_after`.
     pub const CHANGES_AFTER: Time = 10_000;
 

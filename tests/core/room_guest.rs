@@ -245,9 +245,9 @@ fn a_judge_promises_to_reduce_only_what_has_room() {
     let max = config.max_action_bytes;
     assert_eq!(promise(5_000, 1), (0, true), "large arguments");
     assert_eq!(promise(1, max + 1), (max, false));
-    let filling: Vec<_> = (0..16).map(|_| promise(1, max)).collect();
-    assert_eq!(filling[..15], [(max, true); 15]);
-    assert_eq!(filling[15], (0, false), "too much is not durable");
+    let filling: Vec<_> = (0..3).map(|_| promise(1, max)).collect();
+    assert_eq!(filling[..2], [(max, true); 2]);
+    assert_eq!(filling[2], (0, false), "too much is not durable");
 }
 
 /// What a page has stored that has sent a perform, and the nonce of its session.

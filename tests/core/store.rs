@@ -159,9 +159,9 @@ fn large_arguments_are_sent_in_chunks_and_too_large_ones_are_refused() {
     }
     let lengths: Vec<_> = hosts.state(&id).iter().map(String::len).collect();
     assert_eq!(lengths, [6, 300_000, 5]);
-    let monster = hosts.perform(&id, "append", &"x".repeat((1 << 20) + 1));
+    let monster = hosts.perform(&id, "append", &"x".repeat((6 << 20) + 1));
     let (code, message) = failed(hosts.host(&id).outcome(monster));
-    assert!(code == "TOO_LARGE" && message.contains("maxActionBytes is 1048576"), "{message}");
+    assert!(code == "TOO_LARGE" && message.contains("maxActionBytes is 6291456"), "{message}");
 }
 
 #[test]

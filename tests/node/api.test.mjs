@@ -178,8 +178,8 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
       })
 
       it('rejects arguments that are too large', async () => {
-        const large = 'x'.repeat((1 << 20) + 1)
-        await assert.rejects(follower.perform('append', [large]), { code: 'TOO_LARGE', message: /maxActionBytes is 1048576/ })
+        const large = 'x'.repeat((6 << 20) + 1)
+        await assert.rejects(follower.perform('append', [large]), { code: 'TOO_LARGE', message: /maxActionBytes is 6291456/ })
         const half = 'x'.repeat(600_000)
         assert.equal(await follower.perform('append', [half]), half)
       })

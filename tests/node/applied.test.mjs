@@ -24,7 +24,7 @@ it('is `no` for what was refused, and `unknown` for what was pending when it tim
     ['missing', []],
     ['append', 'x'],
     ['append', [1n]],
-    ['append', ['x'.repeat(2 ** 21)]],
+    ['append', ['x'.repeat(6 * 2 ** 20)]],
     ['append', [1], { sendAs: Promise.reject(new Error('own')) }],
   ]
   await Promise.all(

@@ -51,7 +51,7 @@ it('docs/instant.md is right about `optimistic: false` and the size limit', asyn
   const paying = ann.perform('pay', [7], { optimistic: false })
   assert.equal(ann.get().paid, 0)
   await paying
-  ann.set('text', 'x'.repeat(2 ** 20))
+  ann.set('text', 'x'.repeat(6 * 2 ** 20))
   await ann.settled()
   assert.deepEqual([ann.get(), ann.rejected], [{ paid: 7, text: '' }, ['TOO_LARGE']])
 })

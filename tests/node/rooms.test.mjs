@@ -61,7 +61,7 @@ describe('rooms', () => {
       assert.equal(await node.perform('noop'), undefined)
       await assert.rejects(node.perform('bonk'), { message: 'Whoops' })
       await assert.rejects(node.perform('zooby'), { code: 'UNKNOWN_METHOD' })
-      await assert.rejects(node.perform('append', ['x'.repeat(2 << 20)]), { code: 'TOO_LARGE' })
+      await assert.rejects(node.perform('append', ['x'.repeat(6 << 20)]), { code: 'TOO_LARGE' })
     }
     const sent = Array.from({ length: 200 }, (_, i) => i)
     await Promise.all(nodes.flatMap((node, n) => sent.map((i) => node.perform('append', [[n, i]]))))

@@ -95,7 +95,7 @@ describe('a shared text', () => {
   it('takes pasted megabytes, and reports a paste over the limit', async (t) => {
     const { ann, ben, sync } = await open(t)
     t.mock.method(console, 'warn', () => {})
-    for (const length of [1_000_000, 1_200_000, 1_000_000]) ann.paste('x'.repeat(length))
+    for (const length of [1_000_000, 6_400_000, 1_000_000]) ann.paste('x'.repeat(length))
     ann.type('end')
     await sync()
     assert.deepEqual(

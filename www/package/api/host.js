@@ -1,6 +1,7 @@
 // What the package's extensions may use of a node, besides its public API. Files, history, stores
 // and the other bindings get it from `hostOf`, and never see the node's `Context`.
 import { call } from '../common/errors.js'
+import { maxBytesOf } from '../common/limits.js'
 import { emit, emitPending, emitStatus, emitStoredRejection, handBack } from './events.js'
 import { readSaved } from './saved.js'
 
@@ -16,9 +17,6 @@ import { readSaved } from './saved.js'
 /** @import { Machine } from './machine.js' */
 /** @typedef {Pick<Runtime, 'missing' | 'isDenied' | 'database' | 'leaveRoom'>} BrowserStorage */
 /** @typedef {NodeHost & { tabs: {}, options: { cluster: string } }} TabHost In a cluster of tabs. */
-
-/** The default of the option `maxActionBytes`. */
-const MAX_ACTION_BYTES = 2 ** 20
 
 export class NodeHost {
   #context
@@ -111,7 +109,7 @@ export class NodeHost {
 
   /** The limit for one perform in bytes. */
   get maxBytes() {
-    return Math.min(this.options.maxActionBytes ?? MAX_ACTION_BYTES, this.maxMessage || Infinity)
+    return maxBytesOf(this)
   }
 
   /**
@@ -180,6 +178,11 @@ export class NodeHost {
   set unsent(counts) {
     this.#context.unsent = counts
     emitStatus(this.#context)
+  }
+
+  /** The page's code is older than the shared data, although its `version` is not. */
+  emitOutdated() {
+    emit(this.#context, 'outdated', this.options.version ?? 1)
   }
 
   /** The user has changed, or what was handed back. */

@@ -371,7 +371,7 @@ export interface Options<State, M extends Methods> {
    */
   heartbeatInterval?: number
   /**
-   * The size limit for an action and for a perform's arguments, in bytes of JSON. Default 1 MiB, at
+   * The size limit for an action and for a perform's arguments, in bytes of JSON. Default 6 MiB, at
    * most 256 MiB.
    */
   maxActionBytes?: number
