@@ -137,9 +137,10 @@ impl<S: Clone + PartialEq> Store<S> {
                 self.checked(check, hash);
                 return None;
             }
-            Command::Open { .. } | Command::Close { .. } | Command::Acknowledge { .. } => {
-                return None;
-            }
+            Command::Open { .. }
+            | Command::Close { .. }
+            | Command::Acknowledge { .. }
+            | Command::Barrier => return None,
         };
         if !current || self.untold.is_some() {
             self.untold = Some(at);

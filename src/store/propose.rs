@@ -6,6 +6,7 @@ use super::machine::{Call, CallName, Failure, Performer, User};
 use super::message::{Body, Message, Request};
 use super::notice::{Doubt, Notice};
 use super::release::Relation;
+use super::release::needs_barrier;
 use super::sessions::{Command, Session, SessionRef, Verdict, perform_id};
 use super::{
     CARETAKER, MAX_STAGING, MAX_STAGING_BEHIND, OngoingCall, Step, Store, Trailer, encode,
@@ -261,6 +262,7 @@ impl<S: Clone + PartialEq> Store<S> {
             }
         };
         let length = action.len();
+        let may_follow = !needs_barrier(&action) || self.stage_unreduced(order, Command::Barrier);
         let state = self.replica.tip.clone();
         let call = Call::Reduce { state, action: action.clone(), proposed: true, from: None };
         let Some(command) = self.command_for(&job, action) else { return Step::Idle };
@@ -270,7 +272,7 @@ impl<S: Clone + PartialEq> Store<S> {
         let what = format_args!("{name} would store");
         let refusal = if let Err(failure) = self.config.check_size(what, length) {
             failure
-        } else if !order.has_room(size) {
+        } else if !may_follow || !order.has_room(size) {
             Failure::new(
                 "BUSY",
                 "too many actions are waiting to be committed: await some of them first",

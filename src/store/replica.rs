@@ -71,6 +71,7 @@ impl Meta {
                 self.open_check = self.open_check.filter(|_| !is_open);
                 is_open
             }
+            Command::Barrier => true,
             command => self.sessions.apply(index, command),
         }
     }

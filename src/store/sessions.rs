@@ -143,11 +143,14 @@ pub enum Command {
         /// The state, as [`super::Machine::migrate`] returned it.
         state: Blob,
     },
+    /// Precedes an action that release 0.5.0 would reduce to another state. It changes nothing, but
+    /// that release does not know it, and so becomes outdated ([`super::release::needs_barrier`]).
+    Barrier,
 }
 
 impl Command {
     /// How many kinds there are. The first byte of a command is the number of its kind.
-    pub(super) const COUNT: u8 = 8;
+    pub(super) const COUNT: u8 = 9;
 }
 
 /// The outcome of a perform, which the table keeps until the client has acknowledged it.
@@ -391,7 +394,8 @@ impl Sessions {
             Command::Found { .. }
             | Command::Check { .. }
             | Command::Checked { .. }
-            | Command::Upgrade { .. } => false,
+            | Command::Upgrade { .. }
+            | Command::Barrier => false,
         }
     }
 }

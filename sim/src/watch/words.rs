@@ -295,6 +295,7 @@ pub(crate) fn command(command: &Blob, name: Name<'_>) -> (&'static str, String) 
         Ok(Command::Found { .. }) => ("state", "first state".into()),
         Ok(Command::Check { .. }) => ("state", "check".into()),
         Ok(Command::Checked { .. }) => ("state", "checked".into()),
+        Ok(Command::Barrier) => ("state", "barrier".into()),
         Ok(Command::Upgrade { .. }) => ("state", "upgrade".into()),
         Err(_) => ("action", format!("{} bytes", command.len())),
     }
