@@ -18,6 +18,8 @@ export const WORDS =
  * replaces it.
  */
 const TOKENS = [/[^\n]*\n|[^\n]+/g, WORDS]
+/** A longer run of letters is data, such as a hash, and is not sent again for one character. */
+export const MAX_WORD = 64
 /** With more differing lines or words than this, a stretch counts as replaced. */
 const MAX_DIFFERENCES = 2000
 /** So do all remaining stretches, after this many lines or words have been compared in all. */
@@ -64,6 +66,25 @@ const oneInsertion = (from, to) => {
   ]
 }
 
+/**
+ * The runs if `from` is a long run of data, such as a hash, and `to` only has more characters between
+ * its own. Prose could be found by chance in a long text that replaces it.
+ * @type {(from: string, to: string) => Run[] | undefined}
+ */
+const onlyInsertions = (from, to) => {
+  if (from.length <= MAX_WORD || /\s/.test(from)) return undefined
+  /** @type {Run[]} */
+  const runs = []
+  let position = 0
+  for (const character of from) {
+    const at = to.indexOf(character, position)
+    if (at < 0) return undefined
+    runs.push({ length: at - position, side: 'to' }, { length: character.length, side: 'both' })
+    position = at + character.length
+  }
+  return [...runs, { length: to.length - position, side: 'to' }]
+}
+
 /** @type {(from: string, to: string, level?: number, comparisons?: { left: number }) => Run[]} */
 export const align = (from, to, level = 0, comparisons = { left: MAX_COMPARISONS }) => {
   spend((from.length + to.length) / COPIED)
@@ -71,10 +92,12 @@ export const align = (from, to, level = 0, comparisons = { left: MAX_COMPARISONS
   if (simple) return simple
   const tokens = TOKENS[level]
   if (!tokens || comparisons.left <= 0)
-    return [
-      { length: from.length, side: 'from' },
-      { length: to.length, side: 'to' },
-    ]
+    return (
+      onlyInsertions(from, to) ?? [
+        { length: from.length, side: 'from' },
+        { length: to.length, side: 'to' },
+      ]
+    )
   spend((from.length + to.length) * (tokens === WORDS ? 3 : 0.2))
   const changes = diffArrays(from.match(tokens) ?? [], to.match(tokens) ?? [], {
     maxEditLength: MAX_DIFFERENCES,

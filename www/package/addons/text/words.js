@@ -1,16 +1,13 @@
 // Widens the ranges of a compared edit, so that concurrent edits cannot mix inside a word or a line
 // break. "Monday" becomes "Tuesday" by replacing "Mon", and "Friday" likewise, which would merge to
 // "TuesFriday".
-import { WORDS } from './align.js'
+import { MAX_WORD, WORDS } from './align.js'
 
 /** @import { Range } from './ranges.js' */
 /**
  * @typedef {{ start: number, end: number, ranges: Range[] }} Group Ranges that belong together, and
  *   the part of the old text that their words cover.
  */
-
-/** A longer run of letters is data, such as a hash, and is not sent again for one character. */
-const MAX_WORD = 64
 
 /** @type {Intl.Segmenter | undefined} */
 let segmenter
