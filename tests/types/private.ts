@@ -49,7 +49,6 @@ watchView(
   (state, { sub }) => state.hand + sub,
   (cards?: string[]) => cards ?? hand,
 )
-// @ts-expect-error a selector is required
 react.useView(node)
 
 const select = (state: State) => state.hand

@@ -27,9 +27,9 @@ const isStillValid = (rendered, isLoading) => {
 /**
  * Takes a node, a document, or the result of `withFirstView`. A history has no view, because the
  * server computes views only from the current state.
- * @type {(select: Select, caller?: string) => Source}
+ * @type {(select?: Select, caller?: string) => Source}
  */
-export const viewOf = (select, caller = 'useView') => {
+export const viewOf = (select = (state) => state, caller = 'useView') => {
   /** @param {any} source */
   const find = (source) => {
     const { node } = hostOf(source) ?? { node: nodeOf(source) }

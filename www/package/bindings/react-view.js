@@ -3,7 +3,7 @@ import { useCallback, useEffect, useRef, useSyncExternalStore } from 'react'
 import { viewOf } from './bindings.js'
 
 /** @type {typeof import('../types/react.js').useView} */
-export const useView = (node, select) => {
+export const useView = (node, select = (state) => state) => {
   // An inline selector is new on every render, and must not cause a request.
   const latest = useRef(select)
   useEffect(() => void (latest.current = select))

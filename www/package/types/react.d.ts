@@ -174,11 +174,11 @@ export declare const Avatars: DivComponent<AvatarsOptions>
  * A history has no view.
  * @param node a node, or the result of `withFirstView`
  * @param select returns the parts of the state that `view` reads. The view is requested again when
- * their content changes.
+ * their content changes. By default, that is the whole state.
  */
 export declare function useView<View = unknown, State = any>(
   node: StateSource<State> | null | undefined,
-  select: (state: State, user: Viewer) => unknown,
+  select?: (state: State, user: Viewer) => unknown,
 ): View | undefined
 
 /**

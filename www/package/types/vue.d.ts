@@ -110,7 +110,7 @@ export declare function useShared<State, Key extends keyof State & string>(
 ): Ref<State[Key]>
 
 /**
- * Adapts a Pinia store for `attach`: `board.attach('todos', fromPinia(useTodos()))`.
+ * Adapts a Pinia store for `attach`: `board.attach('todos', fromPinia(useTodos()), ['cards'])`.
  *
  * State can be shallow, raw, frozen or `readonly`. Where Vue does not track an object, a change replaces
  * it with a copy of the same kind. New items are plain objects.
@@ -143,11 +143,11 @@ export declare const Avatars: DefineComponent<AvatarsOptions>
  * A history has no view.
  * @param node a node, or the result of `withFirstView`
  * @param select returns the parts of the state that `view` reads. The view is requested again when
- * their content changes.
+ * their content changes. By default, that is the whole state.
  */
 export declare function useView<View = unknown, State = any>(
   node: MaybeRefOrGetter<Readable<State> | null | undefined>,
-  select: (state: State, user: Viewer) => unknown,
+  select?: (state: State, user: Viewer) => unknown,
 ): Readonly<ShallowRef<View | undefined>>
 
 /**
