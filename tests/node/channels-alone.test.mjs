@@ -509,7 +509,7 @@ describe('redis', () => {
     const clients = []
     const createClient = (options) => clients[clients.push(new Client(options)) - 1]
     const { reports, report } = reporter()
-    const channel = redis({ connectionString }, { require: (name) => name === 'redis' && { createClient } }, report)
+    const channel = redis({ connectionString }, { require: (name) => name === 'redis' && { createClient, RESP_TYPES: {} } }, report)
     const own = connect(channel, 'me')
     started.push(channel)
     const [publisher, subscriber] = clients
@@ -647,16 +647,9 @@ describe('redis', () => {
     assert.deepEqual(reports, [])
   })
 
-  it('refuses a client that is too old, and ends it', () => {
-    const old = new Emitter()
-    old.end = (how) => {
-      old.ended = how
-    }
-    const make = () => redis({}, { require: () => ({ createClient: () => old }) }, () => {})
-    assert.throws(make, { code: 'MISSING_PEER', message: /needs the npm package redis 5 or newer/ })
-    assert.equal(old.ended, false)
-    // It has connected by itself, and must not bring the process down if it cannot.
-    old.say('error', new Error('no server'))
+  it('refuses a package that is too old, before that connects by itself', () => {
+    const make = () => redis({}, { require: () => ({ createClient: assert.fail }) }, () => {})
+    assert.throws(make, { code: 'MISSING_PEER', message: /needs redis 5 or newer/ })
   })
 })
 

@@ -84,7 +84,7 @@ describe('conflux-wasm/socket.io', () => {
     // Without NODE_PATH, with which packages are found that are not installed next to this one.
     const env = { ...process.env, NODE_PATH: '' }
     const { stdout } = await promisify(execFile)(process.execPath, ['-e', program], { cwd: folder, env, timeout: 20_000 })
-    assert.equal(stdout.trim(), 'MISSING_PEER: a server for the channel `socket.io` needs the npm package socket.io: npm install socket.io')
+    assert.equal(stdout.trim(), 'MISSING_PEER: a server for the channel `socket.io` needs the npm package socket.io, in version 4: npm install socket.io')
     await rm(folder, { recursive: true })
   })
 })

@@ -316,12 +316,17 @@ it('stops if an update that it has previewed is not stored, also when nobody rep
   assert.equal(provider.doc.getText().toString(), 'lost')
 })
 
-it('warns once of a subdocument without a provider', async (t) => {
-  const [warned, ann] = [warnings(t), open(t)]
-  for (const key of 'ab') ann.doc.getMap('pages').set(key, new Y.Doc())
+it('reports once that the content of a subdocument without a provider is not saved', async (t) => {
+  const [ann, errors] = [open(t), []]
+  ann.on('rejected', ({ code, message }) => errors.push([code, /subdocument/.test(message)]))
+  const page = ann.doc.getMap('pages').set('one', new Y.Doc())
   await sync(ann)
-  assert.equal(warned.length, 1)
-  assert.match(warned[0], /subdocument/)
+  assert.deepEqual(errors, [])
+  for (const text of 'ab') {
+    page.getText().insert(0, text)
+    await sync(ann)
+  }
+  assert.deepEqual(errors, [['NOT_SENT', true]])
 })
 
 it('docs: each subdocument has its own room', async (t) => {

@@ -38,8 +38,9 @@ const enhanceServerForSocketIOChannel = (server, options = {}) => {
   let Server
   try {
     ;({ Server } = require('socket.io'))
-  } catch {
-    const message = 'a server for the channel `socket.io` needs the npm package socket.io: npm install socket.io'
+  } catch {}
+  if (!Server) {
+    const message = 'a server for the channel `socket.io` needs the npm package socket.io, in version 4: npm install socket.io'
     throw Object.assign(new Error(message), { code: 'MISSING_PEER' })
   }
   const refused = new Set()

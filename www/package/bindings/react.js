@@ -1,7 +1,10 @@
 // React hooks for nodes. All components of one render see the same state, and a component renders again only when what it
 // selects from the state has changed.
 import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import { peerTooOld } from '../common/peers.js'
 import { acquire, hooksFor, steady } from './bindings.js'
+
+if (!useSyncExternalStore) throw peerTooOld('react', '18')
 
 const nothing = () => () => {}
 

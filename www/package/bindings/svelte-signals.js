@@ -1,7 +1,13 @@
 // Tracks which properties of shared objects Svelte has read.
-import { SvelteMap, createSubscriber } from 'svelte/reactivity'
+import { SvelteMap } from 'svelte/reactivity'
+// A named import that an old Svelte lacks would fail before the check of its version.
+import * as reactivity from 'svelte/reactivity'
+import { peerTooOld } from '../common/peers.js'
 
-/** @import { Branch } from './mutable/branch.js' */
+/** @import { Branch } from '../sync/data/branch.js' */
+
+export const createSubscriber = reactivity.createSubscriber
+if (!createSubscriber) throw peerTooOld('svelte', '5.7')
 
 /**
  * Each entry is a signal. `createSubscriber` would create an effect for each read, which makes a

@@ -1,9 +1,9 @@
 // Svelte bindings for nodes: objects whose `current` is reactive. They take a node, or a function
 // that returns one.
 import { onMount, untrack } from 'svelte'
-import { createSubscriber } from 'svelte/reactivity'
 import { toStore } from 'svelte/store'
 import { acquire, hooksFor, ownDocument, steady, viewOf } from './bindings.js'
+import { createSubscriber } from './svelte-signals.js'
 
 export { avatars, cursors, withFirstView } from './bindings.js'
 export { fromWritables, useShared } from './svelte-shared.js'

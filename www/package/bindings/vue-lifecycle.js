@@ -3,12 +3,17 @@
 import {
   getCurrentInstance,
   getCurrentScope,
-  hasInjectionContext,
   inject,
   onBeforeUnmount,
   onMounted,
   ssrContextKey,
 } from 'vue'
+// A named import that an old Vue lacks would fail before the check of its version.
+import * as vue from 'vue'
+import { peerTooOld } from '../common/peers.js'
+
+export const toValue = vue.toValue
+if (!toValue) throw peerTooOld('vue', '3.3')
 
 /** A component has an element before its mount only if it must match the server's HTML. */
 export const isHydrating = () => {
@@ -41,5 +46,5 @@ export const afterMount = (start) => {
  * @param {() => void} start
  */
 export const inPage = (start) => {
-  if (!hasInjectionContext() || !inject(ssrContextKey, null)) start()
+  if (!vue.hasInjectionContext() || !inject(ssrContextKey, null)) start()
 }

@@ -1,9 +1,9 @@
 // Vue's `useShared`.
-import { computed, customRef, effectScope, reactive, shallowRef, toValue, watch } from 'vue'
+import { computed, customRef, effectScope, reactive, shallowRef, watch } from 'vue'
 import { keyOf } from './key-source.js'
 import { MutableState, mutableStateOf } from './mutable/mutable-state.js'
 import { TOUCH } from './mutable/traps.js'
-import { afterMount, isHydrating } from './vue-lifecycle.js'
+import { afterMount, isHydrating, toValue } from './vue-lifecycle.js'
 
 /** @import * as api from '../types/vue.js' */
 /** @import { Reactivity } from './mutable/mutable-state.js' */

@@ -1,16 +1,7 @@
 // Vue composables for nodes. They take a node, a ref to a node, or a function that returns one.
-import {
-  computed,
-  h,
-  onBeforeUnmount,
-  onMounted,
-  shallowRef,
-  toValue,
-  triggerRef,
-  watch,
-} from 'vue'
+import { computed, h, onBeforeUnmount, onMounted, shallowRef, triggerRef, watch } from 'vue'
 import { acquire, avatars, cursors, hooksFor, ownDocument, steady, viewOf } from './bindings.js'
-import { afterMount, inPage, isHydrating } from './vue-lifecycle.js'
+import { afterMount, inPage, isHydrating, toValue } from './vue-lifecycle.js'
 
 export { withFirstView } from './bindings.js'
 export { fromPinia } from './vue-pinia.js'

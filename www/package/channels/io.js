@@ -1,5 +1,6 @@
 // Connects nodes through a socket.io server, whose side is socket.io.cjs.
 import { bytes, outage, place, requirePeer } from '../common/channel.js'
+import { peerTooOld } from '../common/peers.js'
 
 /** @import { Socket } from 'socket.io-client' */
 /** @import { Channel, Platform, Report } from '../common/channel.js' */
@@ -20,6 +21,7 @@ export const socketIo = ({ host, io }, platform, report) => {
       'socket.io-client',
       platform.require ? '' : ', and pass its `io` as `channel.io`',
     ).io
+  if (!connect) throw peerTooOld('socket.io-client', '4')
   const down = outage(report, 'SOCKET_IO', `the socket.io server at ${place(host)}`)
   /** @type {Socket} */
   let socket

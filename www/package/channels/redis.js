@@ -2,6 +2,7 @@
 import { backoff } from '../common/backoff.js'
 import { bytes, outage, place, requirePeer } from '../common/channel.js'
 import { fail } from '../common/errors.js'
+import { peerTooOld } from '../common/peers.js'
 
 /** @import { RedisClientType } from 'redis' */
 /** @import { Channel, Platform, Report } from '../common/channel.js' */
@@ -37,14 +38,15 @@ const prefixOf = (room, database) =>
  * @returns {Channel}
  */
 export const redis = ({ connectionString: url }, platform, report) => {
-  const { createClient } = requirePeer(platform, 'redis', 'redis')
+  const { createClient, RESP_TYPES } = requirePeer(platform, 'redis', 'redis')
+  // The npm package conflux 1.1.8 brings version 2 along.
+  if (!RESP_TYPES) throw peerTooOld('redis', '5')
   const where = `the Redis server at ${place(url ?? 'redis://localhost:6379')}`
   const down = outage(report, 'REDIS', where)
   // No offline queue: frames that cannot be sent now would be useless later.
   const client = () => {
-    let made
     try {
-      made = createClient({
+      return createClient({
         url,
         disableOfflineQueue: true,
         // Version 6 would drop frames that have waited 5 s for a slow connection.
@@ -61,15 +63,6 @@ export const redis = ({ connectionString: url }, platform, report) => {
         '`channel.connectionString` must be the address of a Redis server, such as redis://localhost:6379',
       )
     }
-    if (typeof made.connect === 'function') return made
-    // Versions before 4 connect by themselves. The npm package conflux 1.1.8 brings version 2
-    // along.
-    made.on('error', () => {})
-    made.end(false)
-    throw fail(
-      'MISSING_PEER',
-      'the channel `redis` needs the npm package redis 5 or newer, and an older one is installed: npm install redis@latest',
-    )
   }
   /** @type {RedisClientType[]} */
   const [publisher, subscriber] = [client(), client()]

@@ -5,6 +5,7 @@ import { GATE } from '../../common/channel.js'
 import { call, fail, report } from '../../common/errors.js'
 import { finish } from '../../common/finishing.js'
 import { checkFunction } from '../../common/options.js'
+import { peerTooOld } from '../../common/peers.js'
 import { followNode, isShared, nodeOf } from '../../common/source.js'
 import { shareAwareness } from './awareness.js'
 import { hasProvider } from './doc-reader.js'
@@ -56,23 +57,34 @@ export const yjsOptions = (options) => ({
 })
 
 /**
- * Warns once if a subdocument is in use and has no provider. Returns a function that stops it.
- * @param {Y.Doc} doc
+ * Calls `reject` once for each subdocument that has content and no provider. Returns a function that
+ * stops it.
+ * @type {(doc: Y.Doc, reject: (error: ConfluxError) => void) => () => void}
  */
-const watchSubdocuments = (doc) => {
-  let hasWarned = false
+const watchSubdocuments = (doc, reject) => {
+  /** @type {Set<Y.Doc>} */
+  const rejected = new Set()
+  /** @param {Y.Doc} subdoc */
+  const check = (subdoc) => {
+    if (rejected.has(subdoc) || hasProvider(subdoc) || subdoc.store.clients.size === 0) return
+    rejected.add(subdoc)
+    const message = `the content of the subdocument ${subdoc.guid} is not shared or saved: give it its own ConfluxProvider`
+    reject(/** @type {ConfluxError} */ (fail('NOT_SENT', message)))
+  }
   // The app's own listener may create the providers.
-  const check = () =>
-    queueMicrotask(() => {
-      if (hasWarned || [...doc.subdocs].every((it) => !it.shouldLoad || hasProvider(it))) return
-      hasWarned = true
-      console.warn(
-        'conflux: the content of a subdocument is not shared or saved: give each subdocument its own ConfluxProvider',
-      )
+  /** @type {(update: unknown, origin: unknown, subdoc: Y.Doc) => void} */
+  const checkLater = (_, __, subdoc) => queueMicrotask(() => check(subdoc))
+  const watch = () =>
+    doc.subdocs.forEach((subdoc) => {
+      subdoc.on('update', checkLater)
+      checkLater(undefined, undefined, subdoc)
     })
-  doc.on('subdocs', check)
-  check()
-  return () => doc.off('subdocs', check)
+  doc.on('subdocs', watch)
+  watch()
+  return () => {
+    doc.off('subdocs', watch)
+    for (const subdoc of doc.subdocs) subdoc.off('update', checkLater)
+  }
 }
 
 /** @implements {Declared<any, any>} */
@@ -112,6 +124,7 @@ export class ConfluxProvider {
    * @param {Partial<ProviderOptions & FieldOptions<any, any>>} options
    */
   constructor(source, doc, options = {}) {
+    if (!Y.Skip) throw peerTooOld('yjs', '13.6.15')
     const { select = (state) => state, method = 'edit', args = [], ...rest } = options
     const { awareness, connect = true, initialContent, ...forNode } = rest
     if (!(doc instanceof Y.Doc))
@@ -146,7 +159,7 @@ export class ConfluxProvider {
       stopFollowing,
       () => doc.off('destroy', destroy),
       node.on('status', () => this.#emitStatus()),
-      watchSubdocuments(doc),
+      watchSubdocuments(doc, (error) => this.#handleError(error)),
       () => awareness ?? this.awareness.destroy(),
     ]
     if (connect) this.#start()
