@@ -96,7 +96,9 @@ const uniteKeyed = (shared, mine, defaults, scope, sent) => {
     initial.length > 1 && [shared, mine].every(({ length }) => length === initial.length)
   /** @param {unknown} item */
   const keyOf = (item) => canonical(idOf(item, scope) ?? [item])
-  const indexes = groupBy([...shared.keys()], (i) => keyOf(shared[i]))
+  const ids = new Set(mine.map((item) => idOf(item, scope)))
+  const candidates = [...shared.keys()].filter((i) => ids.has(idOf(shared[i], scope)))
+  const indexes = groupBy(candidates, (i) => keyOf(shared[i]))
   // Which row of the initial state each item was, and where that row is in the shared list.
   const [origins, sharedOrigins] = [mine, shared].map((list) => matchItems(initial, list, scope))
   const descendants = new Map(Array.from(sharedOrigins, (origin, i) => [origin, i]))
@@ -133,6 +135,15 @@ const uniteKeyed = (shared, mine, defaults, scope, sent) => {
   return assemble(shared, mine.flatMap(uniteItem))
 }
 
+/**
+ * How many of the first items have been added completely, and cannot be taken for a later one.
+ * @type {(mine: unknown[], sent: unknown[], scope: Scope) => number}
+ */
+const countSent = (mine, sent, scope) => {
+  const index = sent.findIndex((item, j) => item !== mine[j] || idOf(item, scope) === undefined)
+  return index < 0 ? sent.length : index
+}
+
 /** @type {UniteLists} */
 const uniteLists = (shared, mine, initial, scope, sent) => {
   const blank = initial === UNKNOWN_DEFAULTS ? mine.filter((item) => !isContainer(item)) : initial
@@ -140,8 +151,10 @@ const uniteLists = (shared, mine, initial, scope, sent) => {
     Array.isArray(blank) &&
     blank.some(isFlag) &&
     [shared, mine].every(({ length }) => length === blank.length)
-  if (scope.rule ? kindOf(scope) !== 'positional' : !hasSlots)
-    return uniteKeyed(shared, mine, initial, scope, sent)
+  if (scope.rule ? kindOf(scope) !== 'positional' : !hasSlots) {
+    const start = initial?.length > 0 ? 0 : countSent(mine, sent, scope)
+    return uniteKeyed(shared, mine.slice(start), initial, scope, sent.slice(start))
+  }
   // The remaining slots cannot follow slots that have been removed.
   if (shared.length < sent.length) return conflictOf(shared, mine, scope)
   const end =
@@ -167,7 +180,7 @@ const uniteLists = (shared, mine, initial, scope, sent) => {
  * @type {(shared: any, mine: any, initial: any, scope: Scope, sent?: any) => Union}
  */
 export const union = (shared, mine, initial, scope, sent) => {
-  if (isDefault(mine, initial, scope) || [shared, sent].some((it) => isEqual(mine, it, scope)))
+  if (isDefault(mine, initial, scope) || [sent, shared].some((it) => isEqual(mine, it, scope)))
     return resultOf(shared, true)
   if (isSameKind(shared, mine) && !isWhole(shared, scope) && !isWhole(mine, scope)) {
     if (Array.isArray(mine)) return uniteLists(shared, mine, initial, scope, sent ?? [])

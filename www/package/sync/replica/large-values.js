@@ -13,6 +13,8 @@ import { own } from '../data/values.js'
  * @property {string} key Its key or index in its parent.
  * @property {Scope} [list] The scope of its parent, if that is a list.
  * @property {boolean} [isRecord] Every part must have all its properties.
+ * @property {number} [size] Kept by `sizeOf`.
+ * @property {Piece[] | false} [children] Kept by `cut`.
  */
 
 /**
@@ -22,6 +24,9 @@ import { own } from '../data/values.js'
 const MAX_FIELDS = 32
 /** A part has half the size limit at first. If it does not fit, the next share is tried. */
 const SHARES = [2, 4, 8, 16, 32, 64, 128, 256].map((divisor) => 1 / divisor)
+
+/** @param {Piece} piece */
+const sizeOf = (piece) => (piece.size ??= jsonBytes(piece.value))
 
 /** @param {Piece} piece */
 const isIdList = ({ value, scope }) =>
@@ -60,10 +65,18 @@ const isDivisible = ({ value, scope, list }) => {
   return new Set(value).size === value.length
 }
 
+/**
+ * A piece's children, if it is divisible. They are made and measured once for all parts.
+ * @param {Piece} piece
+ */
+const cut = (piece) => (piece.children ??= isDivisible(piece) && childrenOf(piece))
+
 /** @type {(piece: Piece, limit: number) => boolean} */
-export const canBeSent = (piece, limit) =>
-  jsonBytes(piece.value) <= limit ||
-  (isDivisible(piece) && childrenOf(piece).every((child) => canBeSent(child, limit)))
+export const canBeSent = (piece, limit) => {
+  if (sizeOf(piece) <= limit) return true
+  const children = cut(piece)
+  return children && children.every((child) => canBeSent(child, limit))
+}
 
 /**
  * Returns `sent` with about `budget` more bytes of the value. The first part may be empty, and each
@@ -74,22 +87,21 @@ const nextPart = (root, sent, budget, limit) => {
   let left = budget
   const mustGrow = sent !== undefined
   /** @param {Piece} piece */
-  const isSplit = (piece) =>
-    (jsonBytes(piece.value) > budget || isIdList(piece)) && isDivisible(piece)
+  const split = (piece) => (sizeOf(piece) > budget || isIdList(piece)) && cut(piece)
   /** @param {Piece[]} children */
   const areFields = (children) =>
     children.length <= MAX_FIELDS &&
-    jsonBytes(children.map((child) => isSplit(child) || child.value)) <= limit
+    jsonBytes(children.map((child) => Boolean(split(child)) || child.value)) <= limit
 
   /** @type {(piece: Piece, sent: any) => unknown} */
   const grow = (piece, sent) => {
     const { value, scope, list = scope } = piece
     if (isEqual(value, sent)) return value
-    if (!isSplit(piece)) {
-      left -= jsonBytes(value)
+    const [children, isList] = [split(piece), Array.isArray(value)]
+    if (!children) {
+      left -= sizeOf(piece)
       return value
     }
-    const [children, isList] = [childrenOf(piece), Array.isArray(value)]
     const isRecord = piece.isRecord ?? (!isList && areFields(children))
     const parts = new Map()
     for (const child of children) {
@@ -136,17 +148,20 @@ export const firstParts = (values, scope, limit) => {
 }
 
 /**
- * Sends as much as fits into one change of what a top-level key's value has beyond `sent`. Resolves
- * with `false`, and sends nothing, if the value contains something that fits into no change.
+ * Sends what a top-level key's value has beyond `sent`. Resolves with `false` if that contains
+ * something that fits into no change.
  * @param {Piece} root
  * @param {unknown} sent The last committed part, if any.
  * @param {number} limit In bytes.
  * @param {(part: unknown) => Promise<boolean>} send Resolves with `false` if the part does not fit.
  */
-export const sendNextPart = async (root, sent, limit, send) => {
-  if (await send(root.value)) return true
-  if (canBeSent(root, limit))
-    for (const share of SHARES)
-      if (await send(nextPart(root, sent, limit * share, limit))) return true
-  return false
+export const sendInParts = async (root, sent, limit, send) => {
+  // The shared data may have the piece that is too large.
+  if (!canBeSent(root, limit)) return send(root.value)
+  for (let attempt = 0; !isEqual(sent, root.value);) {
+    if (attempt === SHARES.length) return false
+    const part = nextPart(root, sent, limit * SHARES[attempt++], limit)
+    if (await send(part)) [sent, attempt] = [part, 0]
+  }
+  return true
 }

@@ -13,7 +13,7 @@ import { isEqual, scopeAt, toStorable } from '../data/scope.js'
 import { clone, getIn, map, own, pick, setIn } from '../data/values.js'
 import { UNKNOWN_DEFAULTS, union } from '../merge/union.js'
 import { DeviceRecord } from './device-record.js'
-import { bySendingOrder, sendNextPart } from './large-values.js'
+import { bySendingOrder, sendInParts } from './large-values.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Unshared } from '../../types/stores.js' */
@@ -159,15 +159,15 @@ export class SavedCopies {
       scope: this.#partOf(key)?.scope ?? scopeAt([]),
     }))
     for (const piece of pieces.sort(bySendingOrder)) {
-      const { key, value } = piece
+      const { key } = piece
       /** @param {unknown} part */
-      const send = (part) => this.#send(copy, { [key]: part }, label)
+      const send = (part) => {
+        this.checkOwner(copy)
+        return this.#send(copy, { [key]: part }, label)
+      }
       try {
-        while (!isEqual(own(copy.sent, key), value)) {
-          this.checkOwner(copy)
-          if (!(await sendNextPart(piece, own(copy.sent, key), this.limit, send)))
-            throw this.rejectTooLarge(copy, key)
-        }
+        if (!(await sendInParts(piece, own(copy.sent, key), this.limit, send)))
+          throw this.rejectTooLarge(copy, key)
       } catch (error) {
         errors.push(error)
       }
