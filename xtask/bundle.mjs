@@ -126,7 +126,14 @@ export const bundle = async (folder) => {
     }),
     build({
       ...common,
-      entryPoints: ['shared.js', 'sharedinline.js', 'sharednode.js', 'react.js', 'angular.js'],
+      entryPoints: [
+        'shared.js',
+        'sharedinline.js',
+        'sharednode.js',
+        'react.js',
+        'solid.js',
+        'angular.js',
+      ],
       outdir: '.',
       external: [
         './inline.js',
@@ -136,6 +143,7 @@ export const bundle = async (folder) => {
         './sharedmigration.js',
         './bindings.js',
         'react',
+        'solid-js',
         '@angular/core',
       ],
     }),

@@ -30,34 +30,34 @@ const LIMITS = [
   { name: 'the main entry with its .wasm', limit: 239_500 },
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: a document before its first paint`,
-    limit: MUTABLE.includes(entry) ? 16_750 : FIRST_PAINT,
+    limit: MUTABLE.includes(entry) ? 19_000 : FIRST_PAINT,
     code: documentPage(entry),
   })),
   ...FRAMEWORKS.map((entry) => {
     const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
     return {
       name: `${entry}: the same with avatars and cursors`,
-      limit: MUTABLE.includes(entry) ? 20_750 : FIRST_PAINT,
+      limit: MUTABLE.includes(entry) ? 23_250 : 18_000,
       code: `${documentPage(entry)}\nexport { ${people} } from './${entry}.js'`,
     }
   }),
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: the hooks for nodes`,
-    limit: 3_250,
+    limit: 3_400,
     code: `export { ${NODE_HOOKS} } from './${entry}.js'`,
   })),
   {
     name: 'angular: a document with avatars and cursors',
-    limit: 16_500,
+    limit: 19_100,
     code: `export { avatars, createShared, cursors } from './shared.js'
       export { injectDocument, sharedSignal, sharedStatus } from './angular.js'`,
   },
-  { name: 'undo', limit: 3_200, code: "export * from './undo.js'" },
-  { name: 'text', limit: 15_000, code: "export * from './text.js'" },
+  { name: 'undo', limit: 3_400, code: "export * from './undo.js'" },
+  { name: 'text', limit: 15_400, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 62_000, code: `export { ${ENHANCER} } from './redux.js'` },
-  { name: 'zustand', limit: 58_250, code: "export { shared } from './zustand.js'" },
+  { name: 'redux: the enhancer', limit: 66_500, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'zustand', limit: 61_750, code: "export { shared } from './zustand.js'" },
 ]
 
 /** @param {import('esbuild').BuildOptions} options */

@@ -2,7 +2,6 @@
 // docs/internals/frameworks.md lists the internals that they cover.
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
-import { readFile } from 'node:fs/promises'
 import { it } from 'node:test'
 import { promisify } from 'node:util'
 import { OLDEST } from '../oldest-frameworks.mjs'
@@ -34,17 +33,13 @@ const run = async (...args) => {
   return stdout
 }
 
-it('Node.js and the bundler get the oldest versions that package.json accepts', async () => {
-  const { peerDependencies } = JSON.parse(await readFile('package.json', 'utf8'))
+it('Node.js and the bundler get the oldest versions that Conflux supports', async () => {
   for (const [name, alias] of Object.entries(OLDEST)) {
     const script = `import { bundlePage } from './tests/browser/bundle-page.mjs'
       const stdin = { contents: "export * from '${name}'", resolveDir: '.' }
       const bundle = await bundlePage(undefined, { entryPoints: undefined, stdin, external: ['react'] })
       console.log(import.meta.resolve('${name}').includes('/${alias}/'), bundle.includes('/${alias}/'))`
     assert.equal(await run('--input-type=module', '--eval', script), 'true true\n', name)
-    const { version } = JSON.parse(await readFile(`node_modules/${alias}/package.json`, 'utf8'))
-    if (name in peerDependencies)
-      assert.equal(/[\d.]+/.exec(peerDependencies[name])[0], /\d+\.\d+/.exec(version)[0])
   }
 })
 

@@ -138,6 +138,7 @@ export const openEngine = (packageDir) => {
   const node = { getProvisionalState: () => state }
   return {
     state,
+    apply: (action) => reduce(state, action),
     /** Judges a change and applies it. Returns the committed change and the state, or the error. */
     run(change) {
       try {

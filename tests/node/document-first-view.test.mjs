@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { createPinia, defineStore } from 'pinia'
 import { createStore } from 'zustand/vanilla'
-import { entry, openDocuments } from './documents.mjs'
+import { attachAll, entry, openDocuments } from './documents.mjs'
 import { settle } from './stores.mjs'
 
 const { fromPinia, useShared, withFirstView } = await entry('vue')
@@ -48,12 +48,12 @@ it('a loop of mutations on a first view is merged with newer changes', async (t)
 const STORES = {
   Zustand(page) {
     const store = createStore(() => ({ items: [] }))
-    page.attach('todos', store)
+    attachAll(page, 'todos', store)
     return (item) => store.setState(({ items }) => ({ items: [...items, item] }))
   },
   Pinia(page) {
     const store = defineStore('todos', { state: () => ({ items: [] }) })(createPinia())
-    page.attach('todos', fromPinia(store))
+    attachAll(page, 'todos', fromPinia(store))
     return (item) => store.items.push(item)
   },
 }

@@ -4,7 +4,7 @@ import { describe, it } from 'node:test'
 import { createPinia, defineStore } from 'pinia'
 import { reactive } from 'vue'
 import { createStore } from 'zustand/vanilla'
-import { concurrently, entry, openDocuments, pausesOf } from './documents.mjs'
+import { attachAll, concurrently, entry, openDocuments, pausesOf } from './documents.mjs'
 import { settle } from './stores.mjs'
 
 const { saveChanges } = await entry('shared')
@@ -543,8 +543,8 @@ describe('an attached store', () => {
     it(`of ${name} shows the merged item`, async (t) => {
       const { ann, bob, sync } = await openBoard(t, { merge: rulesAt('app.cards.*') })
       const [store, read] = create()
-      bob.attach('app', store)
-      ann.attach('app', stores.Zustand()[0])
+      attachAll(bob, 'app', store)
+      attachAll(ann, 'app', stores.Zustand()[0])
       const from = bob.get().app.cards[0]
       const form = reactive(structuredClone(from))
       ann.set('app', { cards: [{ ...card('a'), ...ANNS }] })
@@ -562,7 +562,7 @@ describe('an attached store', () => {
   it('makes one undo step with a save, although it notifies later', async (t) => {
     const { bob, sync } = await openBoard(t)
     const store = defineStore('app', { state: () => ({ cards: [card('a')] }) })(createPinia())
-    bob.attach('app', fromPinia(store))
+    attachAll(bob, 'app', fromPinia(store))
     saveChanges(bob, ['app', 'cards', 'a'], { from: card('a'), to: { amount: 7 } })
     store.cards.push(card('b'))
     await sync()

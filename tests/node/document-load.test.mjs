@@ -1,7 +1,7 @@
 // `load` takes over the data that a device has saved. tests/browser/document-sources.test.mjs reloads.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
-import { add, idsOf, openDocuments } from './documents.mjs'
+import { add, attachAll, idsOf, openDocuments } from './documents.mjs'
 import { settle, warnings } from './stores.mjs'
 
 const initial = { title: '', cards: [], due: null }
@@ -110,7 +110,7 @@ it("an attached store's values stay defaults, and load shares them", async (t) =
   const { ann, bob, offers } = await begin(t)
   const stores = [ann, bob].map((page) => {
     const store = createStore(() => ({ notes: [], volume: 5 }))
-    page.attach('app', store)
+    attachAll(page, 'app', store)
     return store
   })
   await settle(ann, bob)

@@ -191,7 +191,7 @@ describe('an unsent edit gets the new shape', () => {
     const store = createStore(() => ({ cards: [], filter: 'all' }))
     const result = await release(t, {
       edits: [
-        { run: (page) => void page.attach('todos', store) },
+        { run: (page) => void page.attach('todos', store, Object.keys(store.getState())) },
         { run: () => store.setState(add(cards[0])) },
       ],
       v2: { migrate: ({ todos }) => (todos ? { todos: { items: todos.cards } } : {}) },

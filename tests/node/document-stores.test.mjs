@@ -6,7 +6,7 @@ import { createPinia, defineStore, setActivePinia } from 'pinia'
 import * as vue from 'vue'
 import { create } from 'zustand'
 import { createJSONStorage, persist } from 'zustand/middleware'
-import { concurrently, entry, idsOf, openDocuments } from './documents.mjs'
+import { attachAll, concurrently, entry, idsOf, openDocuments } from './documents.mjs'
 import { settle, warnings } from './stores.mjs'
 import { snippets } from './support.mjs'
 
@@ -34,6 +34,7 @@ it('several Zustand stores share one node and one undo history', async (t) => {
           ...(stores.length === 0 && newer),
         }))),
     })
+    if ('pan' in newer) song.attach('mixer', stores[0], ['volume', 'pan'])
     return Object.assign(song, { useMixer: stores[0], usePattern: stores[1] })
   })
   await Promise.all([ann.ready(), bob.ready()])
@@ -62,12 +63,12 @@ it('several Zustand stores share one node and one undo history', async (t) => {
 it('a store that attaches late gets the data, and replaces one of the same name', async (t) => {
   const { ann, bob } = await openDocuments(t)
   const [old, reloaded, other] = [1, 2, 3].map(() => create(() => ({ volume: 5 })))
-  ann.attach('mixer', old)
+  attachAll(ann, 'mixer', old)
   old.setState({ volume: 6 })
-  ann.attach('mixer', reloaded)
+  attachAll(ann, 'mixer', reloaded)
   old.setState({ volume: 7 })
   await settle(ann, bob)
-  bob.attach('mixer', other)
+  attachAll(bob, 'mixer', other)
   assert.deepEqual([reloaded.getState(), other.getState()], [{ volume: 6 }, { volume: 6 }])
 })
 
@@ -78,7 +79,7 @@ it('attach refuses a store whose saved data it would overwrite', async (t) => {
   const store = create(
     persist(() => ({ theme: '', notes: [] }), { name: 's', storage, partialize }),
   )
-  assert.throws(() => ann.attach('s', store), /persists `theme`/)
+  assert.throws(() => attachAll(ann, 's', store), /persists `theme`/)
   assert.throws(() => ann.attach('s', store, ['note']), /some of theme, notes/)
   ann.attach('s', store, ['notes'])
 })
@@ -116,7 +117,7 @@ const cards = () => [{ id: 'a', text: '', tags: [] }, { id: 'b' }]
 const MUTABLE = {
   Pinia(page) {
     const store = defineStore('todos', { state: () => ({ cards: cards() }) })(createPinia())
-    page.attach('todos', fromPinia(store))
+    attachAll(page, 'todos', fromPinia(store))
     return vue.toRef(store, 'cards')
   },
   "Vue's useShared": (page) => useShared(page, 'cards'),
@@ -248,7 +249,7 @@ it('a store that moves to another document takes no data with it, in either dire
   const pages = [(await openDocuments(t)).ann, (await openDocuments(t)).ann]
   const store = defineStore('notes', { state: () => ({ notes: [] }) })(createPinia())
   const [detachFirst] = pages.map((page, i) => {
-    const detach = page.attach('notes', fromPinia(store))
+    const detach = attachAll(page, 'notes', fromPinia(store))
     store.notes.push(`note ${i}`)
     return detach
   })

@@ -55,3 +55,13 @@ export const pausesOf = (t) => {
   t.after(() => delete performance.now)
   return (ms = 1001) => void (time += ms)
 }
+
+/** Attaches a store with all its values. */
+export const attachAll = (page, name, store) => {
+  const values = Object.entries(store.getState()).filter(([, it]) => typeof it !== 'function')
+  return page.attach(
+    name,
+    store,
+    values.map(([key]) => key),
+  )
+}

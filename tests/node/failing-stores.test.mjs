@@ -5,7 +5,7 @@ import * as jotai from 'jotai'
 import { createPinia, defineStore } from 'pinia'
 import { watch } from 'vue'
 import { createStore } from 'zustand/vanilla'
-import { entry, openDocuments } from './documents.mjs'
+import { attachAll, entry, openDocuments } from './documents.mjs'
 import { settle, warnings } from './stores.mjs'
 
 const { fromPinia } = await entry('vue')
@@ -26,8 +26,8 @@ const wrapped = (setState) => {
 const open = async (t, attachable, options) => {
   const { ann, bob, create } = await openDocuments(t, options)
   const hers = createStore(initial)
-  ann.attach('app', hers)
-  const detach = attachable && bob.attach('app', attachable)
+  attachAll(ann, 'app', hers)
+  const detach = attachable && attachAll(bob, 'app', attachable)
   const sync = async () => {
     await Promise.all([ann.settled(), bob.settled()])
     await settle(ann, bob)
@@ -88,7 +88,7 @@ for (const [name, create] of Object.entries(FAULTS))
       const pages = await open(t)
       pages.hers.setState({ cards: cardsOf('a'), title: 'Plan' })
       await pages.sync()
-      const detach = pages.bob.attach('app', attachable)
+      const detach = attachAll(pages.bob, 'app', attachable)
       return { ...pages, store, detach, repair: () => (isBroken = false) }
     }
 
@@ -212,8 +212,8 @@ it('a store that throws disturbs no other store or listener, nor close', async (
   let isBroken = false
   const guarded = (method) => (value) => (isBroken ? assert.fail('broken') : method(value))
   const [getState, setState] = [broken.getState, broken.setState].map(guarded)
-  bob.attach('other', { ...broken, getState, setState })
-  bob.attach('app', working)
+  attachAll(bob, 'other', { ...broken, getState, setState })
+  attachAll(bob, 'app', working)
   let heard
   bob.subscribe(() => (heard = idsOf(bob.get().app)))
   isBroken = true
@@ -233,10 +233,10 @@ it("a closed document and a store that copies do not loop over the store's edit"
   const [store, attachable] = wrapped((store, changes) => store.setState(structuredClone(changes)))
   const { bob } = await open(t)
   await bob.close()
-  bob.attach('app', attachable)
+  attachAll(bob, 'app', attachable)
   add(store, 'x')
   // New defaults notify the listeners.
-  bob.attach('other', createStore(initial))
+  attachAll(bob, 'other', createStore(initial))
   await bob.settled()
   assert.deepEqual(store.getState(), initial())
   assert.ok(bob.rejected.length <= 2, `${bob.rejected.length} rejections`)
@@ -245,7 +245,7 @@ it("a closed document and a store that copies do not loop over the store's edit"
 it('without onRejected, a warning names the store', async (t) => {
   const warned = warnings(t)
   const page = (await open(t)).create({ onRejected: undefined })
-  page.attach('app', wrapped(() => {})[1])
+  attachAll(page, 'app', wrapped(() => {})[1])
   page.set('app', { cards: cardsOf('a') })
   assert.match(warned.join(), /^conflux: a change was not shown: the store `app` did not take/)
 })
@@ -273,7 +273,7 @@ describe('a store that does show its values is not reported', () => {
     const { bob, hers, sync } = await open(t)
     hers.setState({ cards: cardsOf('a'), title: 'Plan' })
     await sync()
-    bob.attach('app', store)
+    attachAll(bob, 'app', store)
     hers.setState({ cards: cardsOf('ab'), title: 'Plans' })
     assert.deepEqual([await sync(), hers.getState().title], ['a', 'Plan'])
     store.setState({ cards: cardsOf('c') })
@@ -286,7 +286,10 @@ describe('a store that does show its values is not reported', () => {
     const { ann, bob } = await openDocuments(t, { merge })
     const [hers, his] = [ann, bob].map((page) => {
       const store = createStore(() => valuesOf(0))
-      page.attach('v', { ...store, setState: (values) => store.setState(structuredClone(values)) })
+      attachAll(page, 'v', {
+        ...store,
+        setState: (values) => store.setState(structuredClone(values)),
+      })
       return store
     })
     for (const [n, store] of [hers, his, hers].entries()) {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { createStore } from 'zustand/vanilla'
-import { concurrently, entry, openDocuments, pausesOf } from './documents.mjs'
+import { attachAll, concurrently, entry, openDocuments, pausesOf } from './documents.mjs'
 import { generator } from './random-edits.mjs'
 import { edit, inDevelopment, openRoom, race, settle, warnings } from './stores.mjs'
 import { fieldAt } from './text-field.mjs'
@@ -98,7 +98,7 @@ describe('padding overwrites nothing', () => {
     ann.set('sheet', { rows: [['top']] })
     await settle(ann)
     const [bob, store] = [create(), createStore(() => ({ rows: [] }))]
-    bob.attach('sheet', store)
+    attachAll(bob, 'sheet', store)
     await bob.ready()
     const sheet = useShared(ann, 'sheet')
     const attached = { set: (_, change) => store.setState(({ rows }) => ({ rows: change(rows) })) }
@@ -197,7 +197,7 @@ it('the judge refuses padding that would make it copy a long value again and aga
   const items = [null, 'a'].map((value, i) => [i, value])
   const edits = Array(5000).fill({ op: 'add', path: ['doc', 'rows', [0]], items })
   const change = { type: '@@conflux/change', label: 'edit', edits }
-  await assert.rejects(ann.node.perform('dispatch', [change]), /pads too many/)
+  await assert.rejects(ann.node.perform('dispatch', [change]), /too many conflicts/)
 })
 
 it('a method may leave holes', async (t) => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { create as createStore } from 'zustand'
-import { add, idsOf, openDocuments } from './documents.mjs'
+import { add, attachAll, idsOf, openDocuments } from './documents.mjs'
 import { settle, warnings } from './stores.mjs'
 
 const initial = { cards: [...'abc'].map((id) => ({ id })), done: [], title: '' }
@@ -58,7 +58,7 @@ it('merges items without ids, and counters', async (t) => {
 it('cancel discards its edits, also in attached stores, and keeps earlier ones', async (t) => {
   const { ann, bob } = await open(t)
   const store = createStore(() => ({ x: 0 }))
-  ann.attach('store', store)
+  attachAll(ann, 'store', store)
   add(ann, 'd')
   const end = hold(ann)
   moveToDone(ann, 0)

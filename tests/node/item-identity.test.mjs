@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { createPinia, defineStore } from 'pinia'
-import { entry, openDocuments } from './documents.mjs'
+import { attachAll, entry, openDocuments } from './documents.mjs'
 import { inDevelopment, settle, warnings } from './stores.mjs'
 
 const [vue, svelte] = await Promise.all(['vue', 'svelte'].map(entry))
@@ -20,7 +20,7 @@ const BINDINGS = {
   },
   Pinia(page) {
     const store = defineStore('app', { state: () => json(page.get().app) })(createPinia())
-    page.attach('app', vue.fromPinia(store))
+    attachAll(page, 'app', vue.fromPinia(store))
     return () => store
   },
 }

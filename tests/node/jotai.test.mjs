@@ -121,11 +121,15 @@ it('an atom loads as usual in another store, and after it is detached', async (t
 
 it('what any store loads for its first subscriber is no edit', async (t) => {
   const { bob, store, items, both } = await setUp(t)
-  bob.attach('todos', {
-    getState: () => ({ items: store.get(items) }),
-    setState: (changes) => store.set(items, changes.items),
-    subscribe: (listener) => store.sub(items, listener),
-  })
+  bob.attach(
+    'todos',
+    {
+      getState: () => ({ items: store.get(items) }),
+      setState: (changes) => store.set(items, changes.items),
+      subscribe: (listener) => store.sub(items, listener),
+    },
+    ['items'],
+  )
   await both(itemsOf('kept'))
 })
 

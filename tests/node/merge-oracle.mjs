@@ -21,6 +21,23 @@ export const placesOf = (item, list = undefined, above = []) => [
   ),
 ]
 
+const movedInside = (item) =>
+  placesOf(item)
+    .slice(1)
+    .flatMap(({ item }) => (item.isMoved ? item.number : []))
+
+/**
+ * Whether a removal `must` or `may` be dropped, because others have moved an item into its own. A
+ * move is recognized for certain only by an id.
+ */
+export const sparing = (root, { kind, number, holds }) => {
+  const { item } =
+    (kind === 'remove' && placesOf(root).find((it) => it.item.number === number)) || {}
+  const unseen = item ? movedInside(item).filter((it) => !holds.includes(it)) : []
+  const hasId = ({ item }) => unseen.includes(item.number) && typeof item.fields?.id === 'string'
+  return unseen.length > 0 && (placesOf(item).some(hasId) ? 'must' : 'may')
+}
+
 const hasTwin = (item, { items }) =>
   items.some((other) => other !== item && isDeepStrictEqual(render(other), render(item)))
 
@@ -105,7 +122,7 @@ export const createInventor = (random) => {
       return field in item.fields || content ? { kind, number, field, value: content } : undefined
     }
     if (hasTwin(item, list)) return undefined
-    if (kind === 'remove') return claim(list) && { kind, number }
+    if (kind === 'remove') return claim(list) && { kind, number, holds: movedInside(item) }
     // Without a unique id, only its content shows that an item has moved.
     const id = item.fields?.id
     const hasId = id && places.filter((other) => other.item.fields?.id === id).length === 1
@@ -151,6 +168,7 @@ export const applyEdit = (root, edit, midway = () => {}) => {
   list.items.splice(list.items.indexOf(item), 1)
   if (edit.kind === 'remove') return false
   midway()
+  item.isMoved ||= edit.kind === 'move'
   insert(target ?? list.items, edit.to?.index ?? edit.index, item)
   return false
 }

@@ -12,6 +12,7 @@ import {
   placesOf,
   render,
   reportFor,
+  sparing,
   takeOrder,
   unordered,
 } from './merge-oracle.mjs'
@@ -66,11 +67,24 @@ it('every change survives unless its item was removed, and what else is dropped 
 
     const reconnect = async (page) => {
       const before = structuredClone(shared)
+      const { handlers } = page.away
+      const edits = handlers.flatMap(({ edits }) => edits)
+      page.away = undefined
+      page.node.simulate({ isolated: false })
+      await page.node.settled()
+      // It may have sent a long string again.
+      await settle(page, judge)
+      const dropsRemoval = (label) =>
+        page.rejected.some(
+          ({ action }) => action.label === label && action.dropped.some(({ value }) => !value),
+        )
       // A handler is one change, which moves items before it removes any.
       const inOrder = (edits) =>
         edits.toSorted((a, b) => (a.kind === 'remove') - (b.kind === 'remove'))
-      const reports = page.away.handlers.map(({ label, edits }) => {
+      const reports = handlers.map(({ label, edits }) => {
         const each = inOrder(edits).flatMap((edit) => {
+          const spares = sparing(shared, edit)
+          if (spares === 'must' || (spares && dropsRemoval(label))) return ['must', 'rejects']
           const report = reportFor(shared, edit)
           // A later edit of the same handler may take this one back.
           const isSure = report === 'must' && edits.length === 1
@@ -84,12 +98,6 @@ it('every change survives unless its item was removed, and what else is dropped 
           may: each.length > 0,
         }
       })
-      const edits = page.away.handlers.flatMap(({ edits }) => edits)
-      page.away = undefined
-      page.node.simulate({ isolated: false })
-      await page.node.settled()
-      // It may have sent a long string again.
-      await settle(page, judge)
       const message = `seed ${seed}`
       const [actual, wanted] = [factsOf(judge.get()), factsOf(render(shared))]
       const only = (facts, others) => facts.filter((fact) => !others.includes(fact))

@@ -426,7 +426,7 @@ it('needs a higher `version` for other rules, and keeps the data and its keys', 
     }
   }
   await visit({}, (d) => d.rows.push({ text: 'a' }))
-  await assert.rejects(visit({ merge: { rows: 'key' } }), /`merge` has changed: raise `version`/)
+  await assert.rejects(visit({ merge: { rows: 'key' } }), /changed at `rows`: raise `version`/)
   const second = await visit({ version: 2 }, (d) => d.rows.push({ text: 'b' }))
   const migrate = ({ rows }) => ({
     rows: rows.map((row) => Object.assign(row, { n: 0 })).reverse(),

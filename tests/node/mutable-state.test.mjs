@@ -5,7 +5,7 @@ import { createPinia, defineStore } from 'pinia'
 import { get, writable } from 'svelte/store'
 import * as vue from 'vue'
 import { initial, mutations } from '../browser/oracle/data.js'
-import { createShared, entry, openDocuments } from './documents.mjs'
+import { attachAll, createShared, entry, openDocuments } from './documents.mjs'
 import { generator } from './random-edits.mjs'
 import { inDevelopment, settle, warnings } from './stores.mjs'
 
@@ -209,7 +209,7 @@ it("fromPinia updates a setup store's reactive objects, and an item that moves, 
       a: vue.ref(shapes()),
       b: vue.ref([]),
     }
-    page.attach('app', fromPinia(defineStore('app', () => state)(createPinia())))
+    attachAll(page, 'app', fromPinia(defineStore('app', () => state)(createPinia())))
     return state
   })
   const [held] = mine.a.value
@@ -243,7 +243,7 @@ const plan = () => ({ due: new Date(0), tags: new Set(), byId: new Map(), items:
 const ADAPTERS = {
   fromPinia(page) {
     const store = defineStore('app', { state: () => ({ plan: plan() }) })(createPinia())
-    page.attach('app', fromPinia(store))
+    attachAll(page, 'app', fromPinia(store))
     return { read: () => store.plan, edit: (change) => change(store.plan) }
   },
   fromWritables(page) {

@@ -6,7 +6,7 @@ import { runInNewContext } from 'node:vm'
 import { createPinia, defineStore } from 'pinia'
 import * as vue from 'vue'
 import { initial as oracleState, mutations } from '../browser/oracle/data.js'
-import { concurrently, createShared, entry, openDocuments } from './documents.mjs'
+import { attachAll, concurrently, createShared, entry, openDocuments } from './documents.mjs'
 import { generator } from './random-edits.mjs'
 import { settle } from './stores.mjs'
 
@@ -256,7 +256,7 @@ for (const [framework, useShared] of Object.entries(HOOKS))
     it('an attached store shows each write at once, and `undefined` is the default', async (t) => {
       const { ann, tick } = await open(t, 100)
       const store = defineStore('app', { state: () => ({ n: 0 }) })(createPinia())
-      ann.attach('app', forVue.fromPinia(store))
+      attachAll(ann, 'app', forVue.fromPinia(store))
       const [app, title] = ['app', 'title'].map((key) => useShared(ann, key))
       tick()
       app.value.n = 1
@@ -329,7 +329,7 @@ for (const [name, follow] of Object.entries({
   it(`Vue: an attached store and a selector have each write of ${name} at once`, async (t) => {
     const { ann, bob } = await openDocuments(t, { initial: {} })
     const store = defineStore('app', { state: () => ({ n: 0 }) })(createPinia())
-    ann.attach('app', forVue.fromPinia(store))
+    attachAll(ann, 'app', forVue.fromPinia(store))
     const app = forVue.useShared(ann, 'app')
     const selected = forVue.useProvisional(ann, (state) => state.app.n)
     const seen = [selected.value]

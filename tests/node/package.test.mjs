@@ -78,7 +78,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
         'slim.d.ts', 'slim.js', 'shell.cjs', 'socket.io.cjs', 'socket.io.d.cts', 'socket.io.d.ts', 'socket.io.js',
         'asks.d.ts', 'undo.js', 'undo.d.ts', 'effects.js', 'effects.d.ts', 'devtools.js', 'devtools.d.ts', 'offline.js', 'bindings.js', 'vue.js', 'vue.d.ts', 'svelte.js', 'svelte.d.ts', 'solid.js', 'solid.d.ts', 'angular.js', 'angular.d.ts', 'timer.js', 'ports.js',
-        ...['angular', 'bindings', 'browser', 'conflux', 'devtools', 'effects', 'inline', 'offline', 'redux', 'slim', 'svelte', 'undo', 'vue', 'zustand'].map((name) => `${name}.js.map`),
+        ...['angular', 'bindings', 'browser', 'conflux', 'devtools', 'effects', 'inline', 'offline', 'redux', 'slim', 'solid', 'svelte', 'undo', 'vue', 'zustand'].map((name) => `${name}.js.map`),
       ].toSorted())
     })
 
@@ -122,7 +122,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         writeFileSync('node_modules/react/index.js', 'exports.createElement = exports.useCallback = exports.forwardRef = exports.useImperativeHandle = exports.useEffect = exports.useState = exports.useMemo = exports.useRef = exports.useSyncExternalStore = () => {}')
         const stubs = {
           vue: 'computed, customRef, h, onBeforeUnmount, getCurrentInstance, hasInjectionContext, getCurrentScope, onMounted, effectScope, inject, isReactive, isRef, markRaw, reactive, ssrContextKey, toRaw, shallowRef, toValue, triggerRef, watch',
-          'solid-js': 'batch, createComputed, createEffect, createMemo, createSignal, on, onCleanup, sharedConfig',
+          'solid-js': 'createEffect, createMemo, createRoot, createSignal, getOwner, onCleanup, runWithOwner, sharedConfig, untrack',
           '@angular/core': 'DestroyRef, NgZone, computed, effect, inject, signal, untracked',
           svelte: 'onMount, untrack',
           'svelte/store': 'get, toStore',
@@ -131,7 +131,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         for (const [name, exported] of Object.entries(stubs)) {
           mkdirSync('node_modules/' + name, { recursive: true })
           writeFileSync('node_modules/' + name + '/package.json', '{"type":"module","exports":{".":"./index.js","./store":"./store/index.js","./reactivity":"./reactivity/index.js"}}')
-          writeFileSync('node_modules/' + name + '/index.js', 'export const SvelteMap = Map, ' + exported.replaceAll(',', ' = 0,') + ' = 0')
+          writeFileSync('node_modules/' + name + '/index.js', 'export const SvelteMap = Map, ' + exported.replaceAll(',', ' = 1,') + ' = 1')
         }
         const names = {}
         for (const entry of ${JSON.stringify(Object.keys(pinned))}) {
@@ -159,7 +159,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
           console.log(error.code + ': ' + error.message)
         }`)
       await rm(path.join(modules, 'redis'))
-      const message = 'the channel `redis` needs the npm package redis 5 or newer, and an older one is installed'
+      const message = 'Conflux needs redis 5 or newer, and an older one is installed'
       assert.equal(out.trim(), `MISSING_PEER: ${message}: npm install redis@latest`)
     })
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { Window } from 'happy-dom'
-import { concurrently, entry, openDocuments } from './documents.mjs'
+import { attachAll, concurrently, entry, openDocuments } from './documents.mjs'
 import { settle, warnings } from './stores.mjs'
 
 // Vue reads the global when it loads. Conflux would take it for a page with a single user.
@@ -22,7 +22,7 @@ const json = (value) => JSON.parse(JSON.stringify(value))
 
 const attach = (page, definition) => {
   const store = defineStore('app', definition)(createPinia())
-  return { store, detach: page.attach('app', fromPinia(store)) }
+  return { store, detach: attachAll(page, 'app', fromPinia(store)) }
 }
 
 /** Mounts a component. Returns a function that gives its text after the next render. */

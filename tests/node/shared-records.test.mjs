@@ -1,38 +1,11 @@
 // `useSharedIds` and `useSharedItem`, with the real React and Solid on happy-dom.
 import assert from 'node:assert/strict'
-import { mkdtemp, rm } from 'node:fs/promises'
-import os from 'node:os'
-import path from 'node:path'
-import { after, describe, it } from 'node:test'
-import { pathToFileURL } from 'node:url'
-import { build } from 'esbuild'
-import { Window } from 'happy-dom'
+import { describe, it } from 'node:test'
 import { createShared, openDocuments } from './documents.mjs'
+import { load, window } from './hooks.mjs'
 import { generator } from './random-edits.mjs'
 import { settle } from './stores.mjs'
-import { packageDir, snippets } from './support.mjs'
-
-const window = new Window()
-Object.assign(globalThis, { window, navigator: window.navigator })
-const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-records-'))
-after(() => rm(folder, { recursive: true }))
-
-let bundles = 0
-/** Only the frameworks see a `document`, so that each `createShared` is another user's page. */
-const load = async (contents) => {
-  const outfile = path.join(folder, `${++bundles}.mjs`)
-  await build({
-    stdin: { contents, loader: 'jsx', resolveDir: process.cwd() },
-    alias: { 'conflux-wasm': packageDir },
-    nodePaths: [path.resolve('node_modules')],
-    define: { document: 'window.document', 'process.env.NODE_ENV': '"production"' },
-    jsx: 'automatic',
-    bundle: true,
-    format: 'esm',
-    outfile,
-  })
-  return import(pathToFileURL(outfile).href)
-}
+import { snippets } from './support.mjs'
 
 /** Each shows a row for each record, and calls `rendered` for the list and for each row. */
 const frameworks = {

@@ -1,20 +1,9 @@
-// zundo and redux-undo as an app has them before a port. redux-page.test.mjs routes them.
+// zundo as an app has it before a port. redux-page.test.mjs routes it.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { combineReducers, legacy_createStore } from 'redux'
-import undoable from 'redux-undo'
 import { temporal } from 'zundo'
 import { createStore } from 'zustand/vanilla'
-import {
-  edit,
-  inDevelopment,
-  members,
-  openRoom,
-  redux,
-  settle,
-  warnings,
-  zustand,
-} from './stores.mjs'
+import { edit, inDevelopment, members, openRoom, settle, warnings, zustand } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
 
 const withZundo = (t, { node }, settings) => {
@@ -67,19 +56,15 @@ it('zundo reverts local state, and leaves operations alone', async (t) => {
   }
 })
 
-it('in development, warns if either library records shared data', async (t) => {
+it('in development, warns if zundo records shared data', async (t) => {
   inDevelopment(t)
   const warned = warnings(t)
   const { ann } = await openRoom(t, { tables: [] })
   withZundo(t, ann, { partialize: ({ zoom }) => ({ zoom }) }).setState({ zoom: 2 })
   assert.deepEqual(warned, [])
   withZundo(t, ann).setState({ zoom: 2 })
-  const reducer = combineReducers({ doc: undoable((state = []) => state) })
-  const options = { sync: ['doc.present'], ...members(1)[0] }
-  const store = legacy_createStore(reducer, redux.confluxEnhancer(conflux, options))
-  t.after(() => store.node.close())
   assert.deepEqual(
     warned.map((text) => text.split(' ')[1]),
-    ['zundo', 'redux-undo'],
+    ['zundo'],
   )
 })

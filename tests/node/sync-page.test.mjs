@@ -6,10 +6,12 @@ import { block, toJs } from '../relay/app-server.mjs'
 import { concurrently, openDocuments } from './documents.mjs'
 import { edit, openRoom, openStore, race, redux, settle, undoEntry } from './stores.mjs'
 import { imported as conflux, snippets } from './support.mjs'
+import { fieldAt } from './text-field.mjs'
 
 const load = ({ code }) => import(`data:text/javascript,${encodeURIComponent(code)}`)
-const [first, ...rules] = await snippets('docs/sync.md', 'js')
-const [kinds, types, drags, limit, table, ...more] = await Promise.all(rules.map(load))
+const [first, ...blocks] = await snippets('docs/sync.md', 'js')
+const [tree] = blocks.splice(1, 1)
+const [kinds, types, drags, limit, table, ...more] = await Promise.all(blocks.map(load))
 // document-stores.test.mjs runs the examples of `attach`.
 const ofStores = (await snippets('docs/stores.md', 'js')).filter(
   ({ name }) => !name.startsWith('Attaching stores'),
@@ -43,6 +45,26 @@ it('a document merges typing and clicks, and keeps a selection in its page', asy
   const card = { id: 'a', text: 'the fox runs', likes: 2 }
   assert.deepEqual(ann.get().cards, [{ ...card, selected: true }])
   assert.deepEqual(bob.get().cards, [{ ...card, selected: false }])
+})
+
+it('a tree merges typing at any depth, and a draft edits it', async (t) => {
+  const body = `${tree.code.replace(/^import .*|^export /gm, '')}; return [outline, pathOfText]`
+  const [{ initial, merge, local }, pathOfText] = new Function('createShared', body)((it) => it)
+  const { renameCard } = await load({ code: await block('shared-state', '// rename.js') })
+  const { ann, bob } = await openDocuments(t, {
+    initial: { ...initial, cards: [{ id: 'c', title: '' }] },
+    merge,
+    local,
+  })
+  ann.update(({ items }) => items[0].children.push({ id: 'b', text: 'fox', isOpen: false }))
+  await settle(ann, bob)
+  await concurrently(ann, bob, () => {
+    fieldAt(ann, pathOfText.with(2, 'b')).type(' runs')
+    bob.update(({ items }) => (items[0].children[0].text = 'the fox'))
+    renameCard(bob, 'c', 'Plan')
+  })
+  assert.deepEqual(bob.get().items[0].children, [{ id: 'b', text: 'the fox runs', isOpen: true }])
+  assert.deepEqual(ann.get().cards, [{ id: 'c', title: 'Plan' }])
 })
 
 it('the last sort wins in a method, and a local sort changes nothing', async (t) => {

@@ -439,14 +439,14 @@ it('deletes nothing on a named logout, and shows nothing of it afterwards', asyn
   )
 })
 
-it('warns in development, once, of an unnamed load and an unnamed reset', async (t) => {
+it('warns in development, once, of an unnamed load, and of clearing everything', async (t) => {
   const { env } = process
   const userActivation = { hasBeenActive: false }
   Object.defineProperty(globalThis, 'navigator', { value: { userActivation }, configurable: true })
   t.after(() => ((process.env = env), delete globalThis.navigator))
   for (const [NODE_ENV, expected] of [
     ['production', []],
-    ['development', ['notes/fetch/fulfilled `load`', 'auth/logout `logout`']],
+    ['development', ['notes/fetch/fulfilled `load`', 'notes/removed `logout`']],
   ]) {
     process.env = { ...env, NODE_ENV }
     const [warned, store] = [warnings(t), reduxStore(t, { ...members(1)[0], load: undefined })]
@@ -456,7 +456,7 @@ it('warns in development, once, of an unnamed load and an unnamed reset', async 
     for (const id of 'ab') await store.dispatch(fetchNotes([item(id)]))
     userActivation.hasBeenActive = true
     store.dispatch(added('c'))
-    store.dispatch({ type: 'auth/logout' })
+    for (const id of 'bc') store.dispatch(removed(id))
     await settle(store)
     assert.deepEqual(
       [

@@ -1,6 +1,7 @@
 // The option `shared` of `createServer`.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
+import path from 'node:path'
 import { it } from 'node:test'
 import vm from 'node:vm'
 import WebSocket from 'ws'
@@ -201,4 +202,22 @@ it('an exported room has its text as a string, which still merges', async (t) =>
   bob.set('title', 'Plan B')
   await Promise.all([ann.settled(), bob.settled()])
   assert.equal((await copy.read('r')).state.title, 'My Plan B')
+})
+
+it('a room gets an added rule from its server, and not from a page', async (t) => {
+  const [data, merge] = [path.join(folderWith(), 'data'), { title: { kind: 'text' } }]
+  const type = async (ofServer, ofPage, letter) => {
+    const server = await serve(t, { shared: { ...board, merge: ofServer }, data })
+    const page = await visit(t, server, { merge: ofPage })
+    page.set('title', (title) => title + letter)
+    await page.settled()
+    const result = [page.get().title, page.status().outdated, page.rejected.join()]
+    await page.close()
+    await server.close()
+    return result
+  }
+  assert.deepEqual(await type({}, {}, 'a'), ['a', false, ''])
+  assert.match(`${await type({}, merge, 'b')}`, /^a,false,.*the page has more rules in `merge`/)
+  assert.deepEqual(await type(merge, merge, 'c'), ['ac', false, ''])
+  assert.match(`${await type(merge, {}, 'd')}`, /^ac,true,the shared data has a rule for `title`/)
 })

@@ -31,6 +31,13 @@ const board = createShared({
 })
 board.set('likes', (likes) => likes + 1)
 board.set(({ cards }) => ({ cards: [...cards, { id: 1 }], isOpen: true }))
+board.update((draft) => draft.tags.push(`${draft.likes++}`))
+// @ts-expect-error
+board.update((draft) => draft.tags.push(1))
+createShared({
+  name: 'fixed',
+  initial: { rows: [{ n: 1 }] as readonly { readonly n: number }[] },
+}).update(({ rows }) => rows.push({ n: rows[0]!.n++ }))
 board.attach(
   'mixer',
   create(() => ({ volume: 1 })),

@@ -1,4 +1,4 @@
-// A stored edit keeps its result: the previous release and this build get the same random edits.
+// A stored edit keeps its result: the previous release and this build reduce the same random edits.
 // CONFLUX_SEEDS says how many.
 import assert from 'node:assert/strict'
 import { createRequire } from 'node:module'
@@ -26,17 +26,11 @@ const openRoom = async (t, channel, room, builds) => {
     const options = { conflux, name: `${pages.length}`, room, channel, onRejected }
     const page = createShared({ ...RULES, ...options, initial: largeDocument() })
     await page.ready()
-    page.node.on('commit', ({ action, isOwn }) => isOwn && reports.push(action))
+    page.node.on('commit', ({ action }) => reports.push(action))
+    page.node.on('divergence', ({ message }) => reports.push({ code: 'divergence', message }))
     pages.push(Object.assign(page, { reports }))
   }
-  const names = new Map()
-  /** JSON in which the random keys of new items are numbered as they appear. */
-  const toJson = (value) =>
-    JSON.stringify(value).replace(/~\+\w+\.\w+/g, (key) => {
-      if (!names.has(key)) names.set(key, `new key ${names.size}`)
-      return names.get(key)
-    })
-  return { pages, toJson, lists: new Map(), moved: new Set() }
+  return pages
 }
 
 /** One handler of a user: some updates, perhaps as a gesture, or an undo or redo. */
@@ -59,26 +53,8 @@ const CONFLICT = [
   (page) => page.set('rows', (rows) => rows.with(0, { ...rows[0], n: -1 })),
 ]
 
-/** The previous release leaves a card that another user moves the local properties of its old list. */
-const withoutSelected = (value, ids) => {
-  if (Array.isArray(value)) return value.map((item) => withoutSelected(item, ids))
-  if (value?.constructor !== Object) return value
-  const entries = Object.entries(value).filter(([key]) => key !== 'selected' || !ids.has(value.id))
-  return Object.fromEntries(entries.map(([key, part]) => [key, withoutSelected(part, ids)]))
-}
-
-/** Two users act without seeing each other. Returns what all pages have and have been told. */
-const play = async ({ pages: [judge, ...users], toJson, lists, moved }, seed, script) => {
-  /** Notes the cards that have entered or left `todo`, the only list in which `selected` is local. */
-  const noteMoves = () => {
-    for (const { todo, done, columns } of [judge, ...users].map((page) => page.get()))
-      for (const list of [todo, done, ...columns.map(({ cards }) => cards)])
-        for (const { id } of list) {
-          if (lists.get(id) === (list !== todo)) moved.add(id)
-          lists.set(id, list === todo)
-        }
-  }
-  noteMoves()
+/** Two users act without seeing each other. */
+const play = async ([judge, ...users], seed, script) => {
   const order = seed % 2 ? users : users.toReversed()
   for (const [i, page] of order.entries()) {
     page.node.simulate({ isolated: true })
@@ -86,46 +62,43 @@ const play = async ({ pages: [judge, ...users], toJson, lists, moved }, seed, sc
   }
   for (const page of order) {
     page.node.simulate({ isolated: false })
-    await page.node.settled()
+    await page.node.settled().catch(({ code }) => assert.equal(code, 'OUTDATED'))
   }
-  for (let i = 0; i < 2; i++) await settle(judge, ...users)
-  noteMoves()
-  return [judge, ...users].map((page) => ({
-    reports: JSON.parse(toJson(page.reports.splice(0))),
-    shown: withoutSelected(page.get(), moved),
-    // With the keys of list items, and the order of properties.
-    stored: toJson(page.node.getState()),
-  }))
+  for (let i = 0; i < 2; i++)
+    await settle(judge, ...users).catch(({ code }) => assert.equal(code, 'OUTDATED'))
 }
 
-it('both builds make the same changes, states and reports, alone and in one room', async (t) => {
+it('in one room, both builds have the same state until a newer edit ends that', async (t) => {
   const relay = await startRelay({ args: ['--memory'] })
   t.after(() => relay.stop())
   const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, WebSocket }
   const seen = new Set()
   for (const seed of seeds) {
-    const mixed = seed % 2 ? [old, current, old] : [current, old, current]
-    const rooms = []
-    for (const builds of [[old, old, old], [current, current, current], mixed])
-      rooms.push(await openRoom(t, channel, `room-${seed}-${rooms.length}`, builds))
+    const builds = seed % 2 ? [old, current, old] : [current, old, current]
+    const pages = await openRoom(t, channel, `room-${seed}`, builds)
     try {
       for (let step = 0; step < 25; step++) {
-        const [expected, ...others] = await Promise.all(
-          rooms.map((room) => play(room, 7919 * (100 * seed + step), step === 10 && CONFLICT)),
-        )
-        for (const actual of others)
-          for (const field of ['reports', 'stored', 'shown'])
-            for (const [i, page] of actual.entries())
-              assert.deepEqual([seed, step, i, page[field]], [seed, step, i, expected[i][field]])
-        for (const { code, edits = [] } of expected.flatMap(({ reports }) => reports))
+        await play(pages, 7919 * (100 * seed + step), step === 1 && CONFLICT)
+        const reports = pages.flatMap(({ reports }) => reports.splice(0))
+        for (const { code, edits = [] } of reports)
           for (const kind of [code, ...edits.map(({ op }) => op)]) seen.add(kind)
+        const isOutdated = pages.some((page) => page.status().outdated)
+        assert.equal(
+          isOutdated,
+          reports.some((action) => '@@conflux' in action),
+        )
+        if (isOutdated) break
+        // With the keys of list items, and the order of properties.
+        const stored = new Set(pages.map((page) => JSON.stringify(page.node.getState())))
+        assert.deepEqual([seed, step, stored.size], [seed, step, 1])
       }
     } finally {
-      await Promise.all(rooms.flatMap(({ pages }) => pages).map((page) => page.close()))
+      await Promise.all(pages.map((page) => page.close()))
     }
   }
   for (const kind of ['set', 'add', 'remove', 'order', 'move', 'SYNC_CONFLICT'])
     assert.ok(seen.has(kind), kind)
+  assert.ok(!seen.has('divergence'))
 })
 
 /** The paths of all lists in a state, and the keys of their items that can be told without hashing. */
@@ -205,8 +178,12 @@ it('both reducers give hand-written edits the same result and the same undo', ()
       const undo = random(4) === 0 && undos[random(undos.length || 1)]
       const json = JSON.stringify(undo || { type, label: 'edit', edits })
       const inverses = [before, now].map(({ invert }, i) => invert(JSON.parse(json), states[i]))
-      assert.deepEqual([seed, step, inverses[1]], [seed, step, inverses[0]])
-      if (inverses[1]) undos.push(inverses[1][1][0])
+      // This build's undo also restores the order of keys.
+      const [expected, actual] = inverses.map((it) =>
+        it?.[1][0].edits.filter(({ op }) => op !== 'keys'),
+      )
+      assert.deepEqual([seed, step, actual], [seed, step, expected])
+      if (inverses[0]) undos.push(inverses[0][1][0])
       // A node that has loaded the state must get the same result as one that has computed it.
       const loaded = now.reduce(JSON.parse(JSON.stringify(states[1])), JSON.parse(json))
       states = [before, now].map(({ reduce }, i) => reduce(states[i], JSON.parse(json)))
@@ -218,21 +195,21 @@ it('both reducers give hand-written edits the same result and the same undo', ()
   }
 })
 
-it('both builds judge and apply the costliest changes alike', () => {
+it('both builds accept and apply the costliest changes alike', () => {
   const [before, now] = [old, current].map(({ packageDir }) => openEngine(packageDir))
   for (const { name, make } of costlyChanges(FIRST, now.state)) {
-    const [expected, actual] = [before, now].map(({ run }) => JSON.stringify(run(make(150))))
-    assert.ok(actual === expected, name)
+    const [expected, actual] = [before, now].map(({ run }) => run(make(150)))
+    assert.equal(actual.code, expected.code, name)
+    if (actual.code) continue
+    for (const [{ action, state }, other] of [
+      [expected, now],
+      [actual, before],
+    ])
+      assert.ok(JSON.stringify(other.apply(action)) === JSON.stringify(state), name)
   }
 })
 
-/** 0.5.0 reports dropped items with the `null`s that pad them. No reducer reads a report. */
-const unpad = ({ value, ...report }) => ({
-  ...report,
-  value: Array.isArray(value) ? value.filter((item) => item !== null) : value,
-})
-
-it('both judges give hand-written edits the same verdict', () => {
+it('both reducers agree on what each judge makes of hand-written edits', () => {
   const row = (id) => ({ id, sub: [{ id: 's', sub: ['x', { n: 1 }] }, { sub: [] }] })
   const doc = { a: ['a0', 'a1', 'a2'].map(row), b: [row('b0'), { sub: [] }], tags: ['x', 'y'] }
   // The rule for a list then depends on the id of its item, and on where that item is.
@@ -247,12 +224,6 @@ it('both judges give hand-written edits the same verdict', () => {
   })
   const type = '@@conflux/change'
   const load = { type, label: 'load', isLoad: true, changes: { doc: { value: doc } } }
-  const judge = ({ methods, reduce }, state, change) => {
-    const action = methods.dispatch.call({ getProvisionalState: () => state }, change)
-    const reports = ['dropped', 'missed'].filter((name) => action[name])
-    const unpadded = Object.fromEntries(reports.map((name) => [name, action[name].map(unpad)]))
-    return { action: { ...action, ...unpadded }, state: reduce(state, action) }
-  }
   const seen = new Set()
   for (let seed = 15 * FIRST; seed < 15 * (FIRST + seeds.length); seed++) {
     const random = generator(seed)
@@ -268,10 +239,14 @@ it('both judges give hand-written edits the same verdict', () => {
         ...(random(2) && { isInferred: true }),
       }))
       const json = JSON.stringify({ type, label: 'edit', edits, bases: meta.merge.bases })
-      const [expected, actual] = builds.map((build, i) => judge(build, states[i], JSON.parse(json)))
-      assert.equal(JSON.stringify([seed, step, actual]), JSON.stringify([seed, step, expected]))
-      states = [expected.state, actual.state]
-      for (const key of Object.keys(actual.action)) seen.add(key)
+      const { methods } = builds[step % 2]
+      const action = methods.dispatch.call(
+        { getProvisionalState: () => states[step % 2] },
+        JSON.parse(json),
+      )
+      states = builds.map(({ reduce }, i) => reduce(states[i], structuredClone(action)))
+      assert.equal(JSON.stringify([seed, step, states[1]]), JSON.stringify([seed, step, states[0]]))
+      for (const key of Object.keys(action)) seen.add(key)
     }
   }
   assert.ok(seen.has('dropped') && seen.has('missed'))

@@ -63,13 +63,13 @@ const MOUNT = {
   },
   zustand(target, board) {
     const useList = create(() => ({ cards: [] }))
-    board.attach('zustand', useList)
+    board.attach('zustand', useList, ['cards'])
     renderReact(target, 'zustand', () => [useList().cards, (cards) => useList.setState({ cards })])
   },
   pinia: (target, board) =>
     renderVue(target, 'pinia', () => {
       const store = defineStore('list', { state: () => ({ cards: [] }) })()
-      board.attach('pinia', vue.fromPinia(store))
+      board.attach('pinia', vue.fromPinia(store), ['cards'])
       return () => store.cards
     }),
   rendered: (target, board, first) =>

@@ -7,7 +7,7 @@ import { initial, mutations } from './data.js'
 export const mount = (target, { board, log, random }) => {
   const getters = { left: ({ todos }) => todos.filter((it) => !it.done) }
   const store = defineStore('app', { state: initial, getters })(createPinia())
-  const detach = board.attach('store', binding.fromPinia(store))
+  const detach = board.attach('store', binding.fromPinia(store), Object.keys(initial()))
   const Row = {
     props: ['todo'],
     setup: ({ todo }) => void vue.onUpdated(() => log('render', 'row', todo.id)),

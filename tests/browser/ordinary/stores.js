@@ -21,7 +21,7 @@ const openDocument = ({ cluster, ...options }, initial) => {
 
 const attach = (options, store) => {
   const opened = openDocument({ merge, ...options })
-  opened.board.attach('note', store)
+  opened.board.attach('note', store, ['text'])
   return opened
 }
 

@@ -1,5 +1,6 @@
 // The adapter for Jotai. It imports nothing of Jotai, because an atom is a plain object.
 import { badArgument } from '../common/options.js'
+import { HAS_NAMED_KEYS } from '../common/source.js'
 import { stopLoading, withoutSaving } from './stored-atoms.js'
 
 /** @import * as api from '../types/react.js' */
@@ -34,6 +35,7 @@ export const fromAtoms = (atoms, source) => {
       if (key in keys && value instanceof Promise) loading.add(value)
   }
   return {
+    ...{ [HAS_NAMED_KEYS]: true },
     source,
     /** @returns {any} */
     getState: () =>

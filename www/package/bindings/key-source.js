@@ -1,6 +1,7 @@
 // The source that `useShared` reads.
 import { badArgument } from '../common/options.js'
 import { internalsOf, isHistory, isShared, subscribeTo } from '../common/source.js'
+import { withSetter } from './setter.js'
 
 /** @import { Source } from './bindings.js' */
 
@@ -25,3 +26,7 @@ export const keyOf = (key, caller = 'useShared') => {
       isShared(shared) ? Object(internalsOf(shared)?.first.state)[key] : read(shared),
   }
 }
+
+/** @param {string} key */
+export const keyWithSetter = (key) =>
+  withSetter(keyOf(key), [key], (shared, update) => shared.set(key, update))

@@ -15,10 +15,9 @@ import {
   cursors,
   idsOf,
   internalsOf,
-  itemOf,
-  keyOf,
+  itemWithSetter,
+  keyWithSetter,
   ownDocument,
-  setItem,
 } from './bindings.js'
 
 /** @import * as api from '../types/react.js' */
@@ -77,20 +76,24 @@ const useValue = (shared, create, keys) => {
   return (edit?.base === external ? edit : external).value
 }
 
+/** @type {(shared: unknown, create: () => ReturnType<typeof keyWithSetter>, keys: unknown[]) => any} */
+const useSharedState = (shared, create, keys) => {
+  const [source, set] = useMemo(create, keys)
+  return [
+    useValue(shared, () => source, [source]),
+    useCallback((/** @type {unknown} */ update) => set(shared, update), [shared, set]),
+  ]
+}
+
 /** @type {typeof api.useShared} */
-export const useShared = (shared, key) => [
-  useValue(shared, () => keyOf(key), [key]),
-  useCallback((update) => shared.set(key, update), [shared, key]),
-]
+export const useShared = (shared, key) => useSharedState(shared, () => keyWithSetter(key), [key])
 
 /** @type {typeof api.useSharedIds} */
 export const useSharedIds = (shared, key) => useValue(shared, () => idsOf(key), [key])
 
 /** @type {typeof api.useSharedItem} */
-export const useSharedItem = (shared, key, id) => [
-  useValue(shared, () => itemOf(key, id), [key, id]),
-  useCallback((update) => setItem(shared, key, id, update), [shared, key, id]),
-]
+export const useSharedItem = (shared, key, id) =>
+  useSharedState(shared, () => itemWithSetter(key, id), [key, id])
 
 /** @type {<Document>(create: () => Document, keys?: readonly unknown[]) => Document} */
 export const useDocument = (create, keys = []) => {

@@ -4,6 +4,7 @@ import { call } from '../common/errors.js'
 import { scopeOf } from '../sync/data/item-identity.js'
 import { keyOf } from './key-source.js'
 import { RecordIndex } from './record-index.js'
+import { withSetter } from './setter.js'
 
 /** @import { SharedSource } from '../types/shared.js' */
 /** @import { Source } from './bindings.js' */
@@ -114,3 +115,7 @@ export const itemOf = (key, id) => ({
 
 /** @type {(shared: SharedSource<any>, key: string, id: unknown, update: unknown) => void} */
 export const setItem = (shared, key, id, update) => recordsOf(shared, key).set(id, update)
+
+/** @type {(key: string, id: unknown) => ReturnType<typeof withSetter>} */
+export const itemWithSetter = (key, id) =>
+  withSetter(itemOf(key, id), [key, `${id}`], (shared, update) => setItem(shared, key, id, update))

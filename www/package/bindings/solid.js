@@ -1,14 +1,5 @@
 // Solid primitives for nodes. They take a node, or a function that returns one.
-import {
-  batch,
-  createComputed,
-  createEffect,
-  createMemo,
-  createSignal,
-  on,
-  onCleanup,
-  sharedConfig,
-} from 'solid-js'
+import { createMemo, createSignal, onCleanup, untrack } from 'solid-js'
 import {
   acquire,
   avatars as showAvatars,
@@ -16,13 +7,13 @@ import {
   hooksFor,
   idsOf,
   internalsOf,
-  itemOf,
-  keyOf,
+  itemWithSetter,
+  keyWithSetter,
   ownDocument,
-  setItem,
   steady,
   viewOf,
 } from './bindings.js'
+import { batch, createTrigger, effect, isServerOrHydrating } from './solid-versions.js'
 
 export { withFirstView } from './bindings.js'
 
@@ -37,25 +28,33 @@ const now = (value) => (typeof value === 'function' ? /** @type {any} */ (value)
 /** @type {UseSource<MaybeNode>} */
 const useSource = (node, source, selector, isEqual, without) => {
   // While hydrating, the component must match the server's HTML.
-  let read = sharedConfig.context ? source.first : source.read
-  const [trackChanges, change] = createSignal(undefined, { equals: false })
-  const [trackRepeats, repeat] = createSignal(undefined, { equals: false })
+  const waits = isServerOrHydrating()
+  let read = waits ? source.first : source.read
+  const [[trackChanges, change], [trackRepeats, repeat]] = [createTrigger(), createTrigger()]
   const current = createMemo(() => now(node))
-  const state = createMemo(on([current, trackChanges], ([one]) => one && read(one)))
-  // During hydration and on a server, subscribe in an effect, which waits for hydration and never
-  // runs on a server. Otherwise subscribe at once.
-  const createWatcher = sharedConfig.context ? createEffect : createComputed
-  createWatcher(
-    on(current, (one) => {
-      read = source.read
-      // Update all hooks of a document in one batch. Otherwise an effect would see one hook's new
-      // value beside another hook's old value.
-      const document = internalsOf(one)?.document
-      if (document) Object.assign(document.listeners, { batch })
-      if (one) onCleanup(source.watch(one, (isRepeat) => (isRepeat === true ? repeat() : change())))
-      change()
-    }),
-  )
+  const state = createMemo(() => {
+    const one = current()
+    trackChanges()
+    return one && untrack(() => read(one))
+  })
+  /** @param {AnyNode | null | undefined} one */
+  const watch = (one) => {
+    read = source.read
+    // Update all hooks of a document in one batch. Otherwise an effect would see one hook's new
+    // value beside another hook's old value.
+    const document = internalsOf(one)?.document
+    if (document) Object.assign(document.listeners, { batch })
+    const stop = one && source.watch(one, (isRepeat) => (isRepeat === true ? repeat() : change()))
+    if (waits) change()
+    return stop || (() => {})
+  }
+  // An effect waits for hydration, and never runs on a server. Otherwise subscribe at once.
+  if (waits) effect(current, watch)
+  else
+    createMemo(() => {
+      const one = current()
+      onCleanup(untrack(() => watch(one)))
+    })
   const keep = steady(isEqual)
   const selected = createMemo(() => {
     if (!current()) return without
@@ -74,20 +73,19 @@ const useSource = (node, source, selector, isEqual, without) => {
  * @param {import('../common/release.js').ReleaseOptions} [options]
  */
 export const useNode = (make, keys = () => undefined, options = {}) => {
-  const key = createMemo(on(keys, (value) => value))
+  const key = createMemo(() => keys())
   const [held, setHeld] = createSignal(
     /** @type {{ key: unknown, node: AnyNode } | undefined} */ (undefined),
+    Object({ ownedWrite: true }),
   )
-  createEffect(
-    on(key, (key) => {
-      const [node, release] = acquire(make, options)
-      setHeld({ key, node })
-      onCleanup(() => {
-        setHeld(undefined)
-        release()
-      })
-    }),
-  )
+  effect(key, (key) => {
+    const [node, release] = acquire(make, options)
+    setHeld({ key, node })
+    return () => {
+      setHeld(undefined)
+      release()
+    }
+  })
   return createMemo(() => (Object.is(held()?.key, key()) ? held()?.node : undefined))
 }
 
@@ -100,7 +98,8 @@ export const useView = (node, select) =>
 
 /** @type {typeof api.useShared} */
 export const useShared = (shared, key) => {
-  const shown = /** @type {() => any} */ (useSource(/** @type {any} */ (shared), keyOf(key)))
+  const [source, set] = keyWithSetter(key)
+  const shown = /** @type {() => any} */ (useSource(/** @type {any} */ (shared), source))
   const current = () => now(shared).get()[key]
   // An async handler may outlive its component, and must not write an old value back.
   let read = shown
@@ -108,7 +107,7 @@ export const useShared = (shared, key) => {
   return [
     () => read(),
     (update) => {
-      now(shared).set(key, update)
+      set(now(shared), update)
       return current()
     },
   ]
@@ -120,29 +119,40 @@ export const useSharedIds = (shared, key) =>
 
 /** @type {typeof api.useSharedItem} */
 export const useSharedItem = (shared, key, id) => {
-  const item = createMemo(
-    () => /** @type {() => any} */ (useSource(/** @type {any} */ (shared), itemOf(key, now(id)))),
-  )
-  return [() => item()(), (update) => setItem(now(shared), key, now(id), update)]
+  const item = createMemo(() => {
+    const [source, set] = itemWithSetter(key, now(id))
+    return { set, get: /** @type {() => any} */ (useSource(/** @type {any} */ (shared), source)) }
+  })
+  return [() => item().get(), (update) => untrack(item).set(now(shared), update)]
 }
 
 /** @type {<Document>(create: () => Document) => () => Document} */
 export const useDocument = (create) => {
   const owned = createMemo(() => ownDocument(create))
-  createEffect(() => onCleanup(owned().retain()))
+  effect(owned, ({ retain }) => retain())
   return () => owned().shared
 }
 
-/** @type {<Options>(widget: Widget<Options>, options: () => Options) => void} */
-const bindWidget = ({ update, destroy }, options) => {
-  createEffect(() => update(options()))
-  onCleanup(destroy)
+/**
+ * Solid 2 allows no effect or cleanup inside a `ref`.
+ * @type {<Options>(
+ *   show: (element: any, options: Options) => Widget<Options>,
+ *   options: () => Options,
+ * ) => (element: Element) => void}
+ */
+const widgetRef = (show, options) => {
+  /** @type {ReturnType<typeof show> | undefined} */
+  let widget
+  effect(options, (it) => void widget?.update(it))
+  onCleanup(() => widget?.destroy())
+  return (element) => {
+    widget?.destroy()
+    widget = show(element, untrack(options))
+  }
 }
 
 /** @type {typeof api.cursors} */
-export const cursors = (options) => (element) =>
-  bindWidget(showCursors(element, options()), options)
+export const cursors = (options) => widgetRef(showCursors, options)
 
 /** @type {typeof api.avatars} */
-export const avatars = (options) => (element) =>
-  bindWidget(showAvatars(element, options()), options)
+export const avatars = (options) => widgetRef(showAvatars, options)

@@ -1,16 +1,22 @@
 // Svelte's `useShared`, and the adapter for writable stores.
 import { untrack } from 'svelte'
-import { createSubscriber } from 'svelte/reactivity'
 import { get as valueOf } from 'svelte/store'
 import { badArgument } from '../common/options.js'
+import { HAS_NAMED_KEYS } from '../common/source.js'
 import { keyOf } from './key-source.js'
-import { KEYS } from './mutable/branch.js'
+import { KEYS } from '../sync/data/branch.js'
 import { mutableStateOf } from './mutable/mutable-state.js'
 import { StoreCopies } from './mutable/store-copies.js'
-import { isTracking, repairAfterHydration, track, trigger } from './svelte-signals.js'
+import {
+  createSubscriber,
+  isTracking,
+  repairAfterHydration,
+  track,
+  trigger,
+} from './svelte-signals.js'
 
 /** @import * as api from '../types/svelte.js' */
-/** @import { Branch } from './mutable/branch.js' */
+/** @import { Branch } from '../sync/data/branch.js' */
 /** @import { MutableState, Reactivity } from './mutable/mutable-state.js' */
 
 /**
@@ -104,6 +110,7 @@ export const fromWritables = (stores) => {
     throw badArgument('fromWritables', 'an object of writable stores, as in { cards }', stores)
   const copies = new StoreCopies()
   return {
+    ...{ [HAS_NAMED_KEYS]: true },
     source: entries[0][1],
     // A copy, because `$cards[0].text = …` mutates the store's value.
     getState: () =>

@@ -4,7 +4,7 @@
 import * as vue from 'vue'
 import { fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
-import { ON_ATTACH } from '../common/source.js'
+import { ON_ATTACH, RESET } from '../common/source.js'
 import { isContainer, isSameKind, pick } from '../sync/data/values.js'
 import { findMoved, matchParts, recordsById, scopeOf } from '../sync/data/item-identity.js'
 import { StoreCopies, copyWith, isMutable, isShallowEqual } from './mutable/store-copies.js'
@@ -208,7 +208,16 @@ export const fromPinia = (store) => {
       // Detached, so that it outlives the component that calls `attach`.
       const scope = vue.effectScope(true)
       scope.run(() => vue.watch(() => state?.value, listener))
-      return () => scope.stop()
+      const { $reset } = Object(store)
+      const reset = () => {
+        Reflect.apply(listener, undefined, [RESET])
+        $reset.call(store)
+      }
+      Object.assign(store, { $reset: reset })
+      return () => {
+        if (Object(store).$reset === reset) Object.assign(store, { $reset })
+        scope.stop()
+      }
     },
   }
 }

@@ -15,6 +15,8 @@
  * @property {(action: any, before: any, isOwn: boolean) => void} follow Gets each committed action.
  * @property {(inverses: any[], state: any, maxBytes: number) => any} fold Returns one perform that does
  *   to `state` what these do in turn, or nothing if that is too large.
+ * @property {(inverse: any, state: any, maxBytes: number) => any[]} split Returns several performs that
+ *   do what an inverse does, if that comes near the limit.
  * @property {(inverse: any) => boolean} needsFold Whether an inverse needs `fold` even on its own.
  * @property {(action: any, before: any) => boolean} canWait Whether the inverse of an action that has
  *   changed the state may be computed later.

@@ -26,6 +26,12 @@ export const DOCUMENT = /* @__PURE__ */ Symbol.for('conflux.document')
 /** Under this key, a store's adapter may have a function that `attach` calls with its arguments. */
 export const ON_ATTACH = /* @__PURE__ */ Symbol.for('conflux.onAttach')
 
+/** Under this key, an adapter has `true` if the app has named each of its values. */
+export const HAS_NAMED_KEYS = /* @__PURE__ */ Symbol.for('conflux.hasNamedKeys')
+
+/** An adapter passes this to its listener just before the app resets the store. */
+export const RESET = /* @__PURE__ */ Symbol.for('conflux.reset')
+
 /** @type {(value: any) => Internals | undefined} */
 export const internalsOf = (value) => value?.[INTERNALS]
 

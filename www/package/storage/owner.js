@@ -60,7 +60,7 @@ const addsField = (mine, theirs) =>
 export const lacksField = (first, state) =>
   kindOf(state) === 'an object' &&
   Object.keys(fieldsOf(first) ?? {}).some(
-    (name) => !(name in state) || lacksField(first[name], state[name]),
+    (name) => name !== '@@conflux' && (!(name in state) || lacksField(first[name], state[name])),
   )
 
 /**

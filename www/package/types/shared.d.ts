@@ -240,6 +240,13 @@ export interface AttachableStore<State> {
   source?: object
 }
 
+/** A value without `readonly`, as `update` passes it. Dates, maps and sets stay read-only. */
+export type Draft<Value> = Value extends Date | ReadonlyMap<any, any> | ReadonlySet<any>
+  ? Value
+  : Value extends object
+    ? { -readonly [Key in keyof Value]: Draft<Value[Key]> }
+    : Value
+
 /** What `useShared` reads: a document, or the result of `openHistory`, which ignores edits. */
 export interface SharedSource<State> {
   /** The state, with this page's unsaved changes. It is frozen. Throws in a method or `validate`. */
@@ -282,6 +289,11 @@ export interface Shared<State, M extends Methods = any>
   /** The same as `get()`. */
   getProvisionalState(): State
   /**
+   * Calls `recipe` with a mutable draft of the state, and saves its edits as one change. If it
+   * throws, nothing changes. It must not be `async`.
+   */
+  update(recipe: (draft: Draft<State>) => unknown): void
+  /**
    * Takes over data that this device has saved. It fills the top-level keys that nobody has written,
    * and offers the rest to `onUnshared`. A device's same value counts only once. Resolves once
    * connected: with `true` if nothing is left to offer, so that you can delete your copy.
@@ -310,12 +322,12 @@ export interface Shared<State, M extends Methods = any>
   /**
    * Shares a store under the key `name`. Its current values are the defaults. Returns a function that
    * detaches the store, and gives it those values back.
-   * @param keys by default, all that are not functions
+   * @param keys by default, those in `initial[name]`, or all of `fromAtoms` and `fromWritables`
    */
   attach<Store>(
     name: string,
     store: AttachableStore<Store>,
-    keys?: readonly (keyof Store & string)[],
+    keys?: readonly (unknown extends Store ? string : keyof Store & string)[],
   ): () => void
   /** For events and broadcasts. It has the stored form of the state, and is `undefined` until `loaded()`. */
   readonly node: Node<any, any> | undefined

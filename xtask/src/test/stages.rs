@@ -38,7 +38,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [UPGRADE, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 31] = [
+const SEEDS: [(&str, &str); 32] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -56,6 +56,7 @@ const SEEDS: [(&str, &str); 31] = [
     ("node/deletion-races.", "100"),
     ("browser/ordinary-fields.", "5"),
     ("node/grids.", "150"),
+    ("node/outline-checker.", "200"),
     ("mutable-state.", "30"),
     ("node/mutation-loops.", "30"),
     ("gesture-undo.", "30"),

@@ -24,7 +24,7 @@ const APPS = {
   },
   Pinia(board, items) {
     const store = defineStore('app', { state: () => ({ todos: items }) })(createPinia())
-    board?.attach('app', fromPinia(store))
+    board?.attach('app', fromPinia(store), ['todos'])
     return showInVue(() => store.todos)
   },
 }

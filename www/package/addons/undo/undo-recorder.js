@@ -31,6 +31,7 @@ import { remove } from './undo-steps.js'
  * @property {Promise<void>} [pending] Resolves when it has settled.
  * @property {Step[]} [redos] The steps that can no longer be redone once it has an effect.
  * @property {boolean} [isReplaced]
+ * @property {boolean} [isPart] It stands for a part of a perform whose inverse is too large.
  * @property {Error} [timeout] Its error if it has timed out, and may still commit.
  */
 /**

@@ -10,6 +10,10 @@ import { counts } from './undo-steps.js'
 /** @import { Call, Entry, Origin, Recorder } from './undo-recorder.js' */
 /** @import { Step } from './undo-steps.js' */
 /** @typedef {Promise<unknown> | undefined} Perform */
+/** @typedef {(entries: Entry[]) => void} Keep Gets the entries of a refused change, newest first. */
+
+/** @param {any} error After a conflict, nothing is left to undo. */
+const isRefusal = (error) => error.applied === 'no' && error.code !== 'SYNC_CONFLICT'
 
 /**
  * Searches for the highest count from 2 to `most` for which `attempt` has a result.
@@ -57,13 +61,14 @@ export class Reverser {
 
   /**
    * Reverses a step, and records that in the opposite step.
-   * @type {(step: Step, opposite: Step) => Perform[] | Promise<Perform[]>}
+   * @type {(step: Step, opposite: Step, keep: Keep) => Perform[] | Promise<Perform[]>}
    */
-  reverse(step, opposite) {
-    if (!this.#waiting && blockersIn(step).length === 0) return this.#reverseNow(step, opposite)
+  reverse(step, opposite, keep) {
+    const reverseNow = () => this.#reverseNow(step, opposite, keep)
+    if (!this.#waiting && blockersIn(step).length === 0) return reverseNow()
     const started = Promise.resolve(this.#waiting)
       .then(() => Promise.allSettled(blockersIn(step)))
-      .then(() => this.#reverseNow(step, opposite))
+      .then(reverseNow)
     const finish = () => {
       if (this.#waiting === placeholder.pending) this.#waiting = undefined
       this.#recorder.settle(opposite, placeholder)
@@ -75,13 +80,39 @@ export class Reverser {
     return started
   }
 
-  /** @type {(step: Step, opposite: Step) => Perform[]} */
-  #reverseNow(step, opposite) {
+  /** @type {(step: Step, opposite: Step, keep: Keep) => Perform[]} */
+  #reverseNow(step, opposite, keep) {
     const queue = [...step].reverse()
     if (!this.#recorder.inverter) return queue.map((entry) => this.#reverseOne(entry, opposite))
     const performs = []
-    while (queue.length > 0) performs.push(this.#reverseNext(queue, opposite))
+    /** @type {Perform} */
+    let previousPart
+    while (queue.length > 0) {
+      const [taken, perform] = queue[0].isPart
+        ? this.#reversePart(queue, opposite, previousPart)
+        : this.#reverseNext(queue, opposite)
+      previousPart = taken[0]?.isPart ? perform : undefined
+      perform?.catch((error) => isRefusal(error) && keep(taken))
+      performs.push(perform)
+    }
     return performs
+  }
+
+  /**
+   * A part builds on the previous one, and so is refused with it.
+   * @type {(queue: Entry[], opposite: Step, previous: Perform) => [taken: Entry[], Perform]}
+   */
+  #reversePart(queue, opposite, previous) {
+    const taken = queue.splice(0, 1)
+    const [{ inverse, optimistic }] = /** @type {(Entry & { inverse: Call })[]} */ (taken)
+    const sendAs = previous?.then(
+      () => inverse,
+      (error) => (isRefusal(error) ? Promise.reject(error) : inverse),
+    )
+    return [
+      taken,
+      this.#recorder.record(opposite, inverse, { optimistic, sendAs }, originOf(taken)),
+    ]
   }
 
   /** @type {(entry: Entry, opposite: Step) => Perform} */
@@ -111,7 +142,7 @@ export class Reverser {
   /**
    * Removes as many entries from the front of a queue as one perform can reverse, and starts that.
    * Only gestures are folded, because `validate` may expect other changes one by one.
-   * @type {(queue: Entry[], opposite: Step) => Perform}
+   * @type {(queue: Entry[], opposite: Step) => [taken: Entry[], Perform]}
    */
   #reverseNext(queue, opposite) {
     const recorder = this.#recorder
@@ -127,7 +158,14 @@ export class Reverser {
     const single = !together && recorder.inverseOf(taken[0])
     const isRebased = host && single && inverter?.needsFold(single)
     const folded = isRebased ? this.#fold(taken, host.provisional(), Infinity) : together
-    if (!folded) return this.#reverseOne(taken[0], opposite)
+    const isWhole = !host || !single || folded
+    const parts = isWhole ? [] : (inverter?.split(single, host.provisional(), host.maxBytes) ?? [])
+    if (parts.length > 1) {
+      const { optimistic } = taken[0]
+      queue.unshift(...parts.map((inverse) => ({ inverse, optimistic, isPart: true })))
+      return [[], undefined]
+    }
+    if (!folded) return [taken, this.#reverseOne(taken[0], opposite)]
 
     // A fold depends on the state, and so on every earlier perform.
     const earlier = [...recorder.unsettled].map(({ pending }) => pending)
@@ -136,8 +174,9 @@ export class Reverser {
       this.#fold(taken, recorder.committed(), Infinity)
     const sendAs = earlier.length > 0 ? Promise.allSettled(earlier).then(final) : undefined
     const options = { optimistic: taken[0].optimistic, sendAs }
-    return recorder.record(opposite, folded, options, originOf(taken)).finally(() => {
+    const perform = recorder.record(opposite, folded, options, originOf(taken)).finally(() => {
       for (const { timeout } of taken) if (timeout) throw timeout
     })
+    return [taken, perform]
   }
 }

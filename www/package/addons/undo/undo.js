@@ -57,7 +57,8 @@ export const createUndo = (node, { invert, onFailure, timeOfWork, limit = 100, p
   const stopWatching = hostOf(node)?.onEmpty((keepsWork) => {
     if (keepsWork) return
     steps.interrupt()
-    steps.done.length = steps.undone.length = 0
+    // New stacks, so that a pending undo cannot return its step to them.
+    Object.assign(steps, { done: [], undone: [] })
     notify()
   })
 
@@ -69,8 +70,16 @@ export const createUndo = (node, { invert, onFailure, timeOfWork, limit = 100, p
     steps.interrupt()
     const step = lastOf(from)
     if (!step) return
+    const index = from.indexOf(step)
     remove(from, step)
-    const performs = reverser.reverse(step, steps.add(to))
+    /** @type {Step} */
+    let kept = new Set()
+    const performs = reverser.reverse(step, steps.add(to), (entries) => {
+      remove(from, kept)
+      kept = new Set([...entries.reverse(), ...kept])
+      from.splice(index, 0, kept)
+      notify()
+    })
     notify()
     await allOrAny(await performs)
   }

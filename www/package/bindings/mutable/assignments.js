@@ -2,7 +2,7 @@
 // document. So assigning an object that is already in the document copies it, and assigning one
 // that was removed moves it back in.
 import { MAX_DEPTH, groupBy, isContainer, shallowCopy } from '../../sync/data/values.js'
-import { Branch } from './branch.js'
+import { Branch } from '../../sync/data/branch.js'
 import { forward } from './traps.js'
 import { toData } from '../../sync/data/without-proxies.js'
 

@@ -2,7 +2,7 @@
 // remote change. Each branch stays with its object, also if that leaves the document and returns.
 import { isSameList, map, own, shallowCopy } from '../../sync/data/values.js'
 import { findMoved, matchParts, recordsById } from '../../sync/data/item-identity.js'
-import { Branch, KEYS, dataOf, partOf } from './branch.js'
+import { Branch, KEYS, dataOf, partOf } from '../../sync/data/branch.js'
 
 export class BranchUpdates {
   /**

@@ -7,7 +7,7 @@ import { scopeOf } from '../../sync/data/item-identity.js'
 import { ABSENT, MutationWriter } from '../../sync/document/mutation-writer.js'
 import { Assignments } from './assignments.js'
 import { BranchUpdates } from './branch-updates.js'
-import { Branch, KEYS, dataOf } from './branch.js'
+import { Branch, KEYS, dataOf } from '../../sync/data/branch.js'
 import { trapsOf } from './traps.js'
 
 /** @import { Timing } from '../../common/source.js' */

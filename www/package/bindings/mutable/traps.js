@@ -1,6 +1,6 @@
 // What the proxy of a branch does when the app reads or writes it.
 import { isContainer } from '../../sync/data/values.js'
-import { Branch } from './branch.js'
+import { Branch } from '../../sync/data/branch.js'
 import { DATA } from '../../sync/data/without-proxies.js'
 
 /** @import { MutableState } from './mutable-state.js' */

@@ -2,7 +2,6 @@
 //
 // Middleware on either side of the enhancer can dispatch, so actions are noted where all of them
 // pass: in the reducer. They are sent before any subscriber runs.
-import { isDevelopment } from '../../common/development.js'
 import { invalid } from '../../common/options.js'
 import { withDerived } from '../../sync/store/derive.js'
 import { bindStore } from '../../sync/store/store-binding.js'
@@ -53,12 +52,6 @@ const REHYDRATE = 'persist/REHYDRATE'
 /** Its first action. */
 const PERSIST = 'persist/PERSIST'
 
-/** @type {(state: unknown, path: string[]) => boolean} */
-const isInReduxUndo = (state, path) =>
-  isPlain(state) &&
-  ('_latestUnfiltered' in state ||
-    (path.length > 0 && isInReduxUndo(state[path[0]], path.slice(1))))
-
 /**
  * @type {(conflux: Conflux, settings: SharedOptions<any>) => Enhancer}
  */
@@ -101,6 +94,16 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
    */
   let outer
 
+  /** @type {{ reducer: Reducer, slices: number, state: Slices } | undefined} */
+  let cached
+  /** It changes with a new root reducer, and with an injected slice. */
+  const initialState = () => {
+    const slices = Object.keys(store.getState()).length
+    if (cached?.reducer !== rootReducer || cached.slices !== slices)
+      cached = { reducer: rootReducer, slices, state: rootReducer(undefined, INIT) ?? {} }
+    return cached.state
+  }
+
   /** @param {Action} action */
   const announce = (action) => (outer ?? { dispatch }).dispatch(action)
   const binding = bindStore(conflux, options, split, {
@@ -123,13 +126,14 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
   /** @param {Action} action */
   const loads = (action) => isLoad(action) || (action.type === REHYDRATE && !isShared(action))
 
-  /** @param {string} name */
-  const warnOfReduxUndo = (name) =>
-    isDevelopment() &&
-    binding.warn(
-      `redux-undo restores old copies of \`${name}\`, which erases other users' changes. Route its actions to the option \`undo\`, as the Redux guide shows`,
-      'redux-undo',
-    )
+  /** @type {(before: Slices, after: Slices) => void} */
+  const refuseReduxUndo = (before, after) => {
+    const part = synced().find(({ path }) => getIn(before, path) !== getIn(after, path))
+    if (part)
+      throw invalid(
+        `redux-undo would restore an old copy of \`${part.name}\`, and erase other users' changes: route its actions to the option \`undo\`, as the Redux guide shows`,
+      )
+  }
 
   /** @param {unknown} state */
   const checkRoot = (state) => {
@@ -205,6 +209,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
       update ? reduceUpdate(reducer, from, action, update) : reducer(from, action)
     let before = state
     let after = reduce(state)
+    if (String(action.type).startsWith('@@redux-undo/')) refuseReduxUndo(state, after)
     const injected = state
       ? synced().filter(({ path }) => !(path[0] in state) && path[0] in after)
       : []
@@ -232,23 +237,35 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
     return after
   }
 
-  /** @type {(action: Action, before: Slices, after: Slices) => void} */
-  const share = (action, before, after) => {
+  /** @type {(action: Action, states: { before: Slices, after: Slices }) => boolean} */
+  const handleReset = (action, { before, after }) => {
+    /**
+     * A slice's reducer keeps a copy of its state, unless the action resets it.
+     * @param {string} key
+     */
+    const isWritten = (key) => {
+      const copy = isPlain(before[key]) && { ...before[key] }
+      return copy && rootReducer({ ...before, [key]: copy }, action)[key] !== copy
+    }
+    return binding.handleReset({ before, after, initial: initialState() }, action, isWritten)
+  }
+
+  /** @param {typeof unsent[number]} reduced */
+  const share = ({ action, ...states }) => {
+    const [before, after] = [read(states.before), read(states.after)]
     const { keys } = binding.connection.model
     const changed = Object.keys(after).filter((name) => !Object.is(before[name], after[name]))
     if (action.type === PERSIST) binding.connection.ignoreInitial()
-    if (changed.length > 0 && String(action.type).startsWith('@@redux-undo/'))
-      warnOfReduxUndo(changed[0])
     if (isLogout(action)) binding.logout()
     else if (loads(action)) {
       const source = action.type === REHYDRATE ? 'hydration' : 'load'
       if (source === 'hydration') binding.connection.hasRead(source)
       binding.connection.load(pick(after, changed), source)
-    } else {
+    } else if (isShared(action) && changed.some((name) => keys.includes(name))) {
+      binding.share(before, after, String(action.type), action)
+    } else if (!handleReset(action, states)) {
       // Libraries dispatch many actions with this prefix, some of them with private data.
-      const isSent =
-        isShared(action) &&
-        (!String(action.type).startsWith('@@') || changed.some((name) => keys.includes(name)))
+      const isSent = isShared(action) && !String(action.type).startsWith('@@')
       if (isSent || changed.length > 0)
         binding.share(before, after, String(action.type), isSent ? action : undefined)
     }
@@ -256,7 +273,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
   const flush = () => {
     dispatching = undefined
     isReplay = false
-    for (let next; (next = unsent.shift());) share(next.action, read(next.before), read(next.after))
+    for (let next; (next = unsent.shift());) share(next)
   }
   /** @type {Store['dispatch']} */
   const dispatch = (action) => {
@@ -287,7 +304,6 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
       parent !== null &&
       !(isPlain(parent) && path[path.length - 1] in parent)
     if (isMissing) throw invalid(`\`sync\` has \`${name}\`, which is not in the initial state`)
-    if (!options.undo && isInReduxUndo(store.getState(), path)) warnOfReduxUndo(name)
   }
   const initial =
     preloaded && synced().length > 0 ? (rootReducer(undefined, INIT) ?? {}) : store.getState()

@@ -4,11 +4,12 @@ import { fail } from '../../common/errors.js'
 import { invalid } from '../../common/options.js'
 import { partsOf, rulesOf } from '../../sync/data/parts.js'
 import { checkRulePaths } from '../../sync/data/rule-paths.js'
-import { META, encode, isPlain } from '../../sync/data/values.js'
+import { META, encode, isPlain, map } from '../../sync/data/values.js'
 import { nodeOptions } from '../../sync/node/node-options.js'
 import { convertChange } from '../../sync/node/old-patches.js'
 import { FrozenSlices } from './frozen-slices.js'
 import { SharedReducer } from './shared-reducer.js'
+import { guardingOmitted, withoutUnread } from './thunk-data.js'
 
 /** @import { SharedOptions } from '../../types/redux.js' */
 /** @import { Action, Slices } from '../../sync/data/values.js' */
@@ -122,8 +123,15 @@ export const split = ({
     accepts,
     missed,
     encode: encodeAction,
+    /** @type {Model['conceal']} */
+    conceal: (action, before, after) =>
+      withoutUnread(action, (it) => map(shared, (reduce, key) => reduce(before[key], it)), after),
     convertChange,
   }
+  const { validate } = options
+  if (typeof validate === 'function')
+    options.validate = (action, ...rest) =>
+      validate(/** @type {any} */ (guardingOmitted(action)), ...rest)
   return [model, { ...options, allowImport: options.allowImport ?? load !== undefined }]
 }
 

@@ -13,6 +13,7 @@
 // With `productionGuards: false`, it does that only for the first action of each type.
 import { isProduction, skipsGuards } from '../../common/development.js'
 import { isContainer, isSameKind, map } from '../../sync/data/values.js'
+import { guardingOmitted } from './thunk-data.js'
 
 /** @import { Action, Slices } from '../../sync/data/values.js' */
 /** @typedef {{ action: Action, before: Slices, after: Slices }} Result */
@@ -116,8 +117,8 @@ export class SharedReducer {
 
   /** @type {(slices: Slices, action: Action) => Slices} */
   reduce(slices, action) {
-    const result = this.#take(action)
-    return map(this.#reducers, (_, key) => this.#reduceSlice(key, slices[key], action, result))
+    const [result, guarded] = [this.#take(action), guardingOmitted(action)]
+    return map(this.#reducers, (_, key) => this.#reduceSlice(key, slices[key], guarded, result))
   }
 
   /** @param {Action} action */

@@ -36,6 +36,7 @@ export { invertSync } from '../../sync/node/invert-changes.js'
  * @typedef {{
  *   kind: 'set' | 'operation' | 'load' | 'hydration' | 'ignored',
  *   label?: string,
+ *   change?: unknown,
  *   action?: Action,
  * }} Cause
  */
@@ -114,6 +115,8 @@ export const shared =
      */
     let wrapping
     let isCreated = false
+    /** @type {Slices} What `persist` has read for `keys`. */
+    const persistedKeys = {}
 
     /** @type {(setState: Function) => (...args: any[]) => unknown} */
     const watch =
@@ -124,7 +127,7 @@ export const shared =
         cause =
           causes.get(change) ??
           wrapping ??
-          (replace && isHydrating(api) ? { kind: 'hydration' } : { kind: 'set', label })
+          (replace && isHydrating(api) ? { kind: 'hydration' } : { kind: 'set', label, change })
         try {
           return (name === undefined && extension() ? namedAfterCaller(setState) : setState)(
             ...args,
@@ -174,13 +177,24 @@ export const shared =
         const isHydration = why.kind === 'hydration'
         // Persisted keys stay, also in the old storage, until the app has imported them.
         const loaded = isHydration && !options.allowImport ? changedPaths : names
+        if (isHydration)
+          Object.assign(
+            persistedKeys,
+            pick(
+              after,
+              names.filter((it) => keys.includes(it)),
+            ),
+          )
         connection.load(pick(after, loaded), why.kind, isHydration ? changedPaths : names)
         return
       }
       if (why) {
+        const states = { before: previous, after: state, initial }
+        const action = { type: why.label ?? SET }
+        if (binding.handleReset(states, action, (key) => key in Object(why.change))) return
         const key = names.find((name) => keys.includes(name))
         if (key) throw refuseSet(key, previous)
-        return binding.share(before, after, why.label ?? SET)
+        return binding.share(before, after, action.type)
       }
       const lost = changed.find(({ name, scope }) => !isEqual(before[name], after[name], scope))
       if (!lost) return
@@ -320,11 +334,14 @@ export const shared =
       if (api.persist?.hasHydrated()) hasRead()
       else api.persist?.onFinishHydration(hasRead)
       const persisted = api.persist && keys.find((key) => key in saved)
-      if (persisted && options.allowImport === undefined) {
-        binding.warn(
-          `the shared state replaces the persisted \`${persisted}\`: use importState() or set \`allowImport: false\``,
-        )
-      }
+      if (!persisted || options.allowImport !== undefined) return
+      const { partialize } = api.persist.getOptions()
+      api.persist.setOptions({
+        partialize: (/** @type {Slices} */ state) => ({ ...partialize(state), ...persistedKeys }),
+      })
+      binding.warn(
+        `the persisted \`${persisted}\` stays in storage, but is not shared: use importState() or set \`allowImport: false\``,
+      )
     })
     return created
   }

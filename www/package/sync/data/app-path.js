@@ -1,22 +1,27 @@
 // Finds and replaces a value in an app's state, by a path such as `['cards', id, 'text']`.
 import { badArgument } from '../../common/options.js'
+import { ANY, DEEP, hasMisplacedDeep, parsePath } from './paths.js'
 import { allowsHoles, enter, idOf, isId } from './scope.js'
 import { isContainer, own } from './values.js'
 
+/** @import { Step } from './paths.js' */
 /** @import { Id, Scope } from './scope.js' */
-/** @typedef {Id | null} Step A key or id. `null` is the wildcard. */
 /**
  * @typedef {{ value: unknown, keys: Id[], ids: Id[] }} Found In `keys`, the path names each list
  *   item by its index. In `ids`, it names each by its id.
  */
 
-/** @type {(path: unknown) => Step[]} */
-export const parsePath = (path) => {
-  const given = typeof path === 'string' ? path.split('.') : Array.isArray(path) ? path : []
-  const steps = given.map((step) => step?.key ?? step)
-  if (steps.length === 0 || !steps.every(isId))
-    throw badArgument('bindText', "a key, or a path such as ['cards', id, 'text']", path)
-  return steps.map((step, i) => (given[i] === '*' ? null : step))
+/**
+ * Parses the path that a function has received, which must have at least `least` steps.
+ * @type {(caller: string, path: any, least: number) => Step[]}
+ */
+export const checkedPath = (caller, path, least) => {
+  const given = typeof path === 'string' ? [path] : path
+  const isPath = Array.isArray(given) && given.every((step) => isId(step?.key ?? step))
+  const steps = isPath && parsePath(path)
+  if (!steps || steps.length < least || hasMisplacedDeep(steps))
+    throw badArgument(caller, "a key, or a path such as ['cards', id, 'text']", path)
+  return steps
 }
 
 /** @type {(value: any, key: Id) => unknown} */
@@ -38,32 +43,41 @@ const hasItems = (value) => isContainer(value) || value instanceof Map
  * @param {(value: unknown) => boolean} [accepts]
  */
 export const findValue = (state, path, rootScope, previous, accepts = () => true) => {
-  /** @type {(value: any, scope: Scope, depth: number) => Found | undefined} */
-  const search = (value, scope, depth) => {
-    const step = path[depth]
+  /** @type {(value: any, scope: Scope, index: number) => Found | undefined} */
+  const search = (value, scope, index) => {
+    const step = path[index]
     const isCell = /^(0|[1-9]\d*)$/.test(`${step}`) && allowsHoles(scope, Number(step) + 1)
     if (isCell) value ??= []
     const [isList, isMap] = [Array.isArray(value), value instanceof Map]
-    if (depth === path.length) return accepts(value) ? { value, keys: [], ids: [] } : undefined
+    if (index === path.length) return accepts(value) ? { value, keys: [], ids: [] } : undefined
     if (!hasItems(value)) return undefined
+    // The step after a wildcard must tell the right value from all others. So it cannot be a
+    // missing key, and after `**` not an index either.
+    const isAfterDeep = path[index - 1] === DEEP
+    const mustExist = isAfterDeep || path[index - 1] === ANY
     /** @param {Id} key */
     const idAt = (key) => (isList ? idOf(childOf(value, key), scope) : undefined) ?? key
     /** @param {Id} key */
     const visit = (key) => {
       const [child, id] = [childOf(value, key), idAt(key)]
-      if (isList && !isCell && child === undefined) return undefined
-      const found = search(child, enter(scope, id), depth + 1)
+      if (child === undefined && (mustExist || (isList && !isCell))) return undefined
+      if (isAfterDeep && isList && idOf(child, scope) === undefined) return undefined
+      const found = search(child, enter(scope, id), step === DEEP ? index : index + 1)
       return found && { ...found, keys: [key, ...found.keys], ids: [id, ...found.ids] }
     }
+    const isWildcard = step === ANY || step === DEEP
     if (isList && isCell) return visit(Number(step))
-    if (!isList && step !== null)
+    if (!isList && !isWildcard)
       return visit(isMap && (value.has(step) || !value.has(`${step}`)) ? step : `${step}`)
 
     /** @param {Id} id */
-    const matches = (id) => step === null || `${id}` === `${step}`
+    const matches = (id) => isWildcard || `${id}` === `${step}`
+    const depth = scope.depth - rootScope.depth
     const [lastKey, lastId] = [previous?.keys[depth], previous?.ids[depth]]
     const isInPlace = lastKey !== undefined && idAt(lastKey) === lastId && matches(lastId)
-    let found = isInPlace ? visit(lastKey) : undefined
+    const isAbove = step !== DEEP || Number(previous?.keys.length) - depth >= path.length - index
+    let found = isInPlace && isAbove ? visit(lastKey) : undefined
+    if (step === DEEP) found ??= search(value, scope, index + 1)
     if (found) return found
     // A list can have both the ids 1 and '1', or the id '*'. The exact one goes first.
     const others = []

@@ -17,6 +17,7 @@
  * @property {boolean} isConnected
  * @property {boolean} [mayBeLate] A later page may send the change, at any time.
  * @property {Slices} [committed]
+ * @property {import('./scope.js').Rules} [addedRules] The page's rules that `committed` lacks.
  * @property {number} [maxBytes] The limit for one change.
  * @property {Slices} [prediction] The provisional state, while it has the result of a pending
  *   method, whose new items may get other keys when it commits.
@@ -33,6 +34,8 @@
  * @property {Slices[]} [between] The intermediate states, if it stands for several updates.
  * @property {boolean} [isStaged] It has a document's staged writes. Such updates in a row are joined,
  *   so that their states do not stay in memory.
+ * @property {string[][]} [resets] The paths of a document that it has set to `undefined`, and that
+ *   show their defaults again. A counter there is set, and not counted.
  * @property {boolean} [isImport] It adds data that a device has saved.
  * @property {{ onSettled(isApplied: boolean): void }[]} [forms] The forms that it saves. Such a
  *   change is never typing, and all of its edits that find no item are reported.

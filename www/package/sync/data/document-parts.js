@@ -1,5 +1,6 @@
 // A document is stored under the key `doc` of its node's state.
-import { localPatterns, parsePaths, rulesOf } from './parts.js'
+import { localPatterns, rulesOf } from './parts.js'
+import { STORED_DEEP } from './paths.js'
 import { patternsOf, scopeAt } from './scope.js'
 import { META } from './values.js'
 
@@ -11,10 +12,13 @@ import { META } from './values.js'
  */
 export const documentParts = ({ merge, local = [] }) => {
   const rules = rulesOf(merge) ?? {}
-  parsePaths('merge', Object.keys(rules))
   // The rule for `doc` names `META` as the document's id. No data has that key, so a top-level `id`
   // is an ordinary value, and changing it does not replace the whole document.
-  const patterns = { local: localPatterns(local), rules: patternsOf(rules), rule: META }
+  const patterns = {
+    local: localPatterns(local),
+    rules: patternsOf(rules, STORED_DEEP),
+    rule: META,
+  }
   const stored = Object.entries(rules).map(([path, rule]) => [`doc.${path}`, rule])
   return {
     parts: [

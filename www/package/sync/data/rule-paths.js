@@ -25,6 +25,7 @@ const toleranceFor = (key) => (key.length > 3 && !/\d/.test(key) ? 1 : 0)
  */
 const follow = ([step, ...rest], value, readsItems) => {
   if (step === undefined) return { steps: [], value }
+  if (step === '**') return { steps: [step, ...rest], value: undefined }
   if (Array.isArray(value) && step !== '*' && !/^\d+$/.test(step)) {
     const item = value.find((it) => partsOf(it).includes(step))
     if (!item) return follow(['*', step, ...rest], value, readsItems)
@@ -68,7 +69,7 @@ const kindMeant = (rule, value) => {
  */
 export const checkRulePaths = ({ merge, local }, initial, readsItems) => {
   for (const [option, paths] of Object.entries({ merge, local })) {
-    const version = option === 'merge' ? ' A corrected rule needs a higher `version`.' : ''
+    const version = option === 'merge' ? ' A corrected rule may need a higher `version`.' : ''
     for (const name of Array.isArray(paths) ? paths : Object.keys(isPlain(paths) ? paths : {})) {
       const { steps, value } = follow(stepsOf(name, initial), initial, readsItems)
       const meant = steps.join('.')

@@ -1,12 +1,14 @@
 // A position in synced data: its path, and the patterns of `local` and `merge` that apply below it.
 import { fail } from '../../common/errors.js'
 import { spend } from '../../common/work.js'
+import { ANY, DEEP, parsePath } from './paths.js'
 import { MAX_DEPTH, META, isPlain, isSameKind, own } from './values.js'
 
 /** @import { MergeRule } from '../../types/stores.js' */
+/** @import { Step } from './paths.js' */
 /**
- * @typedef {{ path: string[], value?: any }} Pattern A path relative to a scope, in which `*` is
- *   any key. Its value is a default of `local`, or a rule of `merge`.
+ * @typedef {{ path: Step[], value?: any, isDeep?: boolean }} Pattern A path relative to a scope, or
+ *   with `isDeep` to any value below it. Its value is a default of `local`, or a rule of `merge`.
  */
 /**
  * @typedef {object} Scope
@@ -30,13 +32,22 @@ export const RESERVED = ['__proto__', '@@conflux']
 const ID_LISTS = ['ids', 'allIds']
 
 /** @type {(pattern: Pattern, key: string | number) => boolean} */
-const matches = ({ path }, key) => path[0] === '*' || path[0] === `${key}`
+const matches = ({ path }, key) => path[0] === ANY || path[0] === `${key}`
+
+/** @type {(path: Step[], value: unknown) => Pattern} */
+export const patternOf = (path, value) =>
+  path[0] === DEEP ? { path: path.slice(1), value, isDeep: true } : { path, value }
 
 /** @type {(patterns: Pattern[], key: string | number) => Pattern[]} */
-const below = (patterns, key) =>
-  patterns
-    .filter((pattern) => pattern.path.length > 1 && matches(pattern, key))
-    .map(({ path, value }) => ({ path: path.slice(1), value }))
+const below = (patterns, key) => {
+  const inner = []
+  for (const pattern of patterns) {
+    const { path, value, isDeep } = pattern
+    if (path.length > 1 && matches(pattern, key)) inner.push(patternOf(path.slice(1), value))
+    if (isDeep) inner.push(pattern)
+  }
+  return inner
+}
 
 /** @type {(scope: Scope, key: string | number) => Scope} */
 export const enter = (scope, key) => {
@@ -59,9 +70,9 @@ export const enter = (scope, key) => {
 export const scopeAt = (path, local = [], rules = []) =>
   path.reduce(enter, { key: '', depth: 0, local, rules })
 
-/** @type {(values: Record<string, unknown>) => Pattern[]} */
-export const patternsOf = (values) =>
-  Object.entries(values).map(([name, value]) => ({ path: name.split('.'), value }))
+/** @type {(values: Record<string, unknown>, deep?: string) => Pattern[]} */
+export const patternsOf = (values, deep) =>
+  Object.entries(values).map(([name, value]) => patternOf(parsePath(name, deep), value))
 
 /** @type {(scope: Scope) => string[]} */
 export const pathOf = ({ parent, key }) => (parent ? [...pathOf(parent), `${key}`] : [])

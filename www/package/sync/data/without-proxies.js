@@ -47,6 +47,12 @@ export const toData = (value, above = []) => {
 export const withoutProxies = (value, current, compare, above = []) => {
   if (typeof value !== 'object' || !value || isDeeplyFrozen(value)) return value
   if (value[DATA] || value.__v_raw) return toData(value)
+  const isCollection = value instanceof Map || value instanceof Set
+  if (isCollection && !above.includes(value)) {
+    const parts = [...value]
+    const data = withoutProxies(parts, undefined, undefined, [...above, value])
+    return data === parts ? value : value instanceof Map ? new Map(data) : new Set(data)
+  }
   // The engine reports a cycle, and data that is too deep.
   if (!isContainer(value) || above.includes(value) || above.length > MAX_DEPTH) return value
   if (isReactive(value)) return toData(value)

@@ -1,27 +1,10 @@
 // Decides which values of an attached store are edits. The rule: a new value is an edit only if the
 // store was showing the document's value before. Any other value was made from an old one, and
 // sending it would revert all that the store has missed.
-import { MAX_DEPTH, isSameKind } from '../data/values.js'
+import { isSame } from '../data/same.js'
 
 /** The number of missed values that are still recognized if the store shows them later. */
 const MAX_MISSED = 100
-
-/** @type {(value: any) => any} */
-const unwrap = (value) => {
-  if (value instanceof Date) return [value.getTime()]
-  return value instanceof Map || value instanceof Set ? [...value] : value
-}
-
-/**
- * Compares by content, because a store may copy its values.
- * @type {(a: any, b: any, depth?: number) => boolean}
- */
-export const isSame = (a, b, depth = 0) => {
-  if (Object.is(a, b)) return true
-  const [one, other] = [unwrap(a), unwrap(b)]
-  if (!isSameKind(one, other) || depth > MAX_DEPTH) return false
-  return Object.keys({ ...one, ...other }).every((key) => isSame(one[key], other[key], depth + 1))
-}
 
 export class AttachedKey {
   /** The document's value, as last seen. */
@@ -72,6 +55,11 @@ export class AttachedKey {
     if (isCatchingUp) return
     this.#drops++
     return 'dropped'
+  }
+
+  /** @param {unknown} value The store shows this, but it is no edit. */
+  ignore(value) {
+    this.#shown = value
   }
 
   /**

@@ -1,9 +1,12 @@
 // Keeps some keys of an app's own store equal to one key of a document.
 import { call, fail } from '../../common/errors.js'
-import { badArgument } from '../../common/options.js'
+import { badArgument, invalidArgument } from '../../common/options.js'
+import { HAS_NAMED_KEYS, RESET } from '../../common/source.js'
 import { defaultsOf } from '../data/defaults.js'
+import { isReset, resetError } from '../data/store-reset.js'
 import { map, own, pick } from '../data/values.js'
 import { AttachedKey } from './attached-key.js'
+import { StorageEvents, setAside } from './persisted-stores.js'
 
 /** @import { AttachableStore, RejectedChange } from '../../types/shared.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -11,16 +14,23 @@ import { AttachedKey } from './attached-key.js'
 
 /**
  * The keys to share. Throws if the arguments of `attach` are invalid.
- * @type {(name: unknown, store: any, keys: unknown) => string[]}
+ * @type {(name: unknown, store: any, keys: unknown, initial?: Slices) => string[]}
  */
-const checkedKeys = (name, store, keys) => {
+const checkedKeys = (name, store, keys, initial) => {
   if (typeof name !== 'string' || !/^[^.]+$/.test(name))
     throw badArgument('attach', 'a name without a dot', name)
   if (['getState', 'setState', 'subscribe'].some((method) => typeof store?.[method] !== 'function'))
     throw badArgument('attach', 'a store with getState, setState and subscribe', store)
   const state = store.getState()
   const values = Object.keys(state).filter((key) => typeof state[key] !== 'function')
-  const shared = keys ?? values
+  const named = store[HAS_NAMED_KEYS]
+    ? values
+    : values.filter((key) => key in Object(own(initial, name)))
+  if (!keys && named.length === 0)
+    throw invalidArgument(
+      `attach() shares only what you name: pass a list with some of ${values.join(', ')}, or put their defaults into \`initial.${name}\``,
+    )
+  const shared = keys ?? named
   if (!Array.isArray(shared) || shared.some((key) => !values.includes(key)))
     throw badArgument('attach', `a list with some of ${values.join(', ')}`, `${keys}`)
   const saved = store.persist?.getOptions?.().partialize(state) ?? {}
@@ -51,6 +61,9 @@ export class Attachment {
    */
   #states
   #unsubscribe
+  #storageEvents
+  /** @type {Slices} The store's whole state, as last seen. */
+  #last
 
   /**
    * @param {SharedDocument} document
@@ -59,7 +72,7 @@ export class Attachment {
    * @param {unknown} [keys]
    */
   constructor(document, name, store, keys) {
-    const shared = checkedKeys(name, store, keys)
+    const shared = checkedKeys(name, store, keys, document.options.initial)
     // Hot reloading attaches a new store under the same name.
     document.attachments.get(name)?.detach()
     // A store in two documents would copy the data of each into the other.
@@ -74,11 +87,22 @@ export class Attachment {
     this.#states = []
     this.#unsubscribe = store.subscribe((/** @type {any[]} */ ...states) => {
       // An earlier subscriber may have replaced the state already. Zustand passes the previous one.
-      if (this.#states) this.#states.push(...states, store.getState())
+      if (states[0] === RESET) this.#handleReset()
+      else if (this.#states) this.#states.push(...states, store.getState())
       else this.share()
     })
     this.#states = undefined
-    this.#original = pick(store.getState(), shared)
+    this.#last = store.getState()
+    this.#original = pick(this.#last, shared)
+    try {
+      setAside(document.options, name, this.#original)
+    } catch (error) {
+      this.#unsubscribe()
+      throw error
+    }
+    this.#storageEvents = new StorageEvents(() =>
+      this.#write(pick(document.state[name] ?? {}, this.keys)),
+    )
     this.#keys = map(this.#original, (value) => new AttachedKey(value))
     const value = own(document.options.initial, name) ?? {}
     document.addDefaults([{ path: [name], value }, ...defaultsOf(this.#original, [name])])
@@ -87,14 +111,22 @@ export class Attachment {
     this.#show()
   }
 
+  get keys() {
+    return Object.keys(this.#keys)
+  }
+
   /** Sends the store's edits, and hands back those that it has made from an old value. */
   share() {
     if (this.#states) return
     const name = this.#name
+    /** @type {(() => void) | undefined} */
+    let instead
     /** @type {Slices} */
     const dropped = {}
     this.#document.set((state) => {
       const values = this.#store.getState()
+      instead = this.#unlessEdit(values)
+      if (instead) return {}
       /** @type {Slices | undefined} */
       let changes
       const given = map(this.#keys, (it) => it.given)
@@ -112,9 +144,36 @@ export class Attachment {
       return { [name]: { ...base, ...changes } }
     })
     const keys = Object.keys(dropped)
-    if (keys.length === 0) return
+    if (keys.length === 0) return instead?.()
     this.#show(keys.filter((key) => this.#keys[key].shouldRetry))
     this.#tell(keys, { dropped: keys.map((key) => ({ path: [name, key], value: dropped[key] })) })
+  }
+
+  /**
+   * What to do if the store's new state has come from its storage or from a reset.
+   * @param {Slices} values
+   */
+  #unlessEdit(values) {
+    const last = this.#last
+    this.#last = values
+    const changed = this.keys.filter((key) => !Object.is(values[key], last[key]))
+    if (changed.length === 0) return undefined
+    if (this.#storageEvents.brings(changed)) {
+      for (const key of changed) this.#keys[key].ignore(values[key])
+      return this.#storageEvents.correct
+    }
+    // Only Zustand's stores tell their initial state.
+    const initial = Object(this.#store).getInitialState?.() ?? {}
+    const paths = this.keys.map((key) => [key])
+    return isReset({ before: last, after: values, initial }, paths)
+      ? () => this.#handleReset(true)
+      : undefined
+  }
+
+  #handleReset(isDone = false) {
+    if (!this.#isAttached) return
+    this.detach(isDone)
+    this.#document.reject(resetError('Attach it again after a login'), {})
   }
 
   /** @param {string[]} [again] Keys to give to the store even if the document has not changed. */
@@ -124,11 +183,12 @@ export class Attachment {
     if (this.#document.firstView) this.share()
     const before = this.#document.state
     const state = before[this.#name] ?? {}
-    const keys = Object.keys(this.#keys).filter(
+    const keys = this.keys.filter(
       (key) => again.includes(key) || !Object.is(state[key], this.#keys[key].given),
     )
     if (keys.length === 0) return
     this.#write(pick(state, keys))
+    this.#storageEvents.resume()
     // The store's own subscribers may have changed the store or the document during `setState`.
     if (this.#isAttached) this.share()
     if (this.#document.state !== before) this.#show()
@@ -149,6 +209,7 @@ export class Attachment {
     read()
     this.#states = undefined
     const [before, after] = [states[0], states.at(-1)]
+    if (after) this.#last = after
     const behind = Object.keys(changes).filter((key) => {
       const wasShown = states.some((state) => own(state, key) === changes[key])
       return this.#keys[key].give(changes[key], before?.[key], after?.[key], !hasReturned, wasShown)
@@ -169,13 +230,15 @@ export class Attachment {
   /**
    * Also resets the store. Otherwise this document's data would become the defaults of the next
    * document that the store is attached to.
+   * @param {boolean} [isReset] The app has done that already.
    */
-  detach() {
+  detach(isReset) {
+    if (this.#isAttached && !isReset) call(() => this.share())
     if (!this.#isAttached) return
-    call(() => this.share())
     this.#document.attachments.delete(this.#name)
     this.#document.listeners.delete(this.#show)
     this.#unsubscribe()
-    this.#write(this.#original)
+    this.#storageEvents.close()
+    if (!isReset) this.#write(this.#original)
   }
 }

@@ -10,6 +10,8 @@ import { FUNCTION_OPTIONS } from '../data/document-options.js'
 import { toData, withoutProxies } from '../data/without-proxies.js'
 import { isContainer, isPlain } from '../data/values.js'
 import { Attachment } from './attachment.js'
+import { readiness } from './readiness.js'
+import { changesOfRecipe } from './recipe.js'
 import { FIRST_STATUS, SharedDocument } from './shared-document.js'
 
 /** @import { Shared, SharedOptions } from '../../types/shared.js' */
@@ -128,6 +130,10 @@ export const createHandle = (options, loadEngine, checkRules) => {
       if (isOnServer) throw onServer()
       document.set((state) => changesOf(document, state, keyOrChanges, value))
     },
+    update(recipe) {
+      if (typeof recipe !== 'function') throw badArgument('update', 'a function', recipe)
+      shared.set(() => changesOfRecipe(() => document.state, recipe))
+    },
     subscribe(callback) {
       if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
       const listener = () => callback()
@@ -186,7 +192,8 @@ export const createHandle = (options, loadEngine, checkRules) => {
       return document.connection?.node
     },
     loaded,
-    ready: async () => (await loaded()).ready,
+    ready: () =>
+      isOnServer ? Promise.reject(onServer()) : readiness(document, handle, !opensItself),
     async close() {
       handle.isClosed = true
       for (const attachment of attachments) attachment.detach()

@@ -6,8 +6,11 @@ import { isPlain } from '../data/values.js'
 
 /** @import { Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
-/** @import { Branch } from './mutation-writer.js' */
+/** @import { Branch } from '../data/branch.js' */
 /** @import { SharedDocument } from './shared-document.js' */
+
+const NOTICE = `position: fixed; inset: auto 16px 16px; z-index: 2147483647; max-width: 640px; margin: auto;
+  padding: 12px 16px; border-radius: 8px; background: #b3261e; color: white; font: 14px/1.5 system-ui`
 
 /**
  * The path of the first shared property that differs.
@@ -34,6 +37,7 @@ export class DevelopmentChecks {
   /** @type {{ branch: Branch, root: Branch }[]} */ #unsavedWrites = []
   /** How many loads or remote changes the app's watchers may be reacting to. */
   #reactions = 0
+  hideError = () => {}
 
   /**
    * @param {SharedDocument} document
@@ -44,6 +48,21 @@ export class DevelopmentChecks {
     this.#document = document
     this.#scope = scope
     this.#warn = warn
+  }
+
+  /**
+   * A document that cannot be opened leaves the page empty, so this says why.
+   * @param {{ code?: string, message: string } | null} error
+   */
+  showError(error) {
+    if (error?.code !== 'CANNOT_LOAD' || !globalThis.document?.body) return
+    const notice = Object.assign(document.createElement('div'), {
+      role: 'alert',
+      textContent: `Conflux: ${error.message}. Only development shows this notice.`,
+    })
+    notice.style.cssText = NOTICE
+    document.body.append(notice)
+    this.hideError = () => notice.remove()
   }
 
   /** @type {(before: Slices, after: Slices) => void} */

@@ -26,18 +26,20 @@ import { DevelopmentChecks } from './development-checks.js'
 import { DocumentLoad } from './document-load.js'
 import { FormSaves } from './form-saves.js'
 import { catchUp } from './late-start.js'
+import { lateValue } from './late-values.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { NodeHost } from '../../api/host.js' */
 /** @import { HeadStart } from '../../common/channel.js' */
 /** @import { RejectedChange, SharedOptions, SharedStatus } from '../../types/shared.js' */
 /** @import * as undoEntry from '../../addons/undo/undo.js' */
-/** @import { Dropped, Freshness } from '../data/change.js' */
+/** @import { Dropped, Freshness, Update } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { AuthoredValues } from '../merge/authored-values.js' */
 /** @import { StoreOptions } from '../node/node-options.js' */
 /** @import { Interim } from '../replica/base.js' */
 /** @import { Comparison, Layout } from '../replica/replica.js' */
+/** @import { Version } from './late-values.js' */
 /** @import { ShownView } from './shown-view.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 /** @typedef {'dropped' | 'unconfirmed' | 'estimated'} Handback */
@@ -114,6 +116,8 @@ export class DocumentConnection {
   time
   /** True during `refresh`, which shows the result of the page's own call, such as an undo. */
   #isRefreshing = false
+  /** @type {Version['cause']} Set while the page is updated. */
+  showing
   /** The number of pending performs of methods, whose results may differ from their predictions. */
   #performs = 0
   /** @type {{ call: Call, latest: unknown, error: unknown } | undefined} */
@@ -145,6 +149,8 @@ export class DocumentConnection {
    * before the first paint, when there is little data to skip.
    */
   compare = differenceOf
+  /** For the setters of hooks, which get it here for the same reason. */
+  lateValue = lateValue.bind(undefined, this)
 
   /**
    * @param {SharedDocument} document
@@ -222,6 +228,7 @@ export class DocumentConnection {
     const notify = () => document.notify()
     /** @param {SharedStatus['error']} error */
     const stop = (error) => {
+      if (!this.#error) this.checks?.showError(error)
       this.#error ??= error
       this.forms.drop(error)
       notify()
@@ -258,6 +265,7 @@ export class DocumentConnection {
   /** Takes over the document's queue. */
   start() {
     catchUp(this.#document, this)
+    this.#offerAttached()
   }
 
   /** How current the data is that the page shows. */
@@ -265,15 +273,14 @@ export class DocumentConnection {
     return this.#heldFreshness ?? this.replica.freshness
   }
 
-  /** @type {(before: Slices, after: Slices, isStaged?: boolean) => void} */
-  addEdit(before, after, isStaged) {
+  /** @type {(before: Slices, edit: Omit<Update, 'before'>) => void} */
+  addEdit(before, { after, ...edit }) {
     const document = this.#document
     const isFirst = !document.queue.open
     // An attached store may notify after the handler's change is sent, which would split its step.
     if (isFirst && document.attachments.size > 0) queueMicrotask(() => document.collect())
     const forms = this.forms.unsent.length > 0 ? this.forms.unsent.splice(0) : undefined
-    const edit = { before: { doc: before }, after: { doc: after }, label: 'set', forms, isStaged }
-    this.replica.addEdit(edit)
+    this.replica.addEdit({ ...edit, before: { doc: before }, after: { doc: after }, forms })
     // The edits may turn out to need no change.
     if (isFirst) queueMicrotask(this.#updatePending)
     this.checks?.checkEdit(before, after)
@@ -426,8 +433,11 @@ export class DocumentConnection {
     else return
     const take = () => freeze(replica.take().doc, document.state, differenceOf)
     const show = () => document.show(() => ({ ...take(), ...pick(document.state, kept) }))
+    const isOwn = this.#isRefreshing && replica.commits.length === 0
+    if (document.status.hasState) this.showing = isOwn ? 'own' : 'remote'
     if (isRemote && this.checks) this.checks.watchReactions(show)
     else show()
+    this.showing = undefined
   }
 
   /** Shows the node's state instead of an interim one, however old it is. */
@@ -487,6 +497,12 @@ export class DocumentConnection {
     this.#document.queue.flush()
     this.#readDefaults()
     this.refresh()
+    this.#offerAttached()
+  }
+
+  /** After a failure, the data stays aside for the next visit. */
+  #offerAttached() {
+    this.saved.offerAttached().catch(() => {})
   }
 
   #readDefaults() {
@@ -544,6 +560,7 @@ export class DocumentConnection {
 
   async close() {
     this.forms.close()
+    this.checks?.hideError()
     this.#stopCollecting?.()
     // The node may stay for a while, to finish its pending changes.
     if (this.node.presence.all().some(({ isOwn }) => isOwn)) this.node.presence.set(null)

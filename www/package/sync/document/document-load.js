@@ -11,6 +11,7 @@ import { own, pick } from '../data/values.js'
 import { fingerprint } from '../merge/identity.js'
 import { canBeSent, childrenOf, firstParts } from '../replica/large-values.js'
 import { SavedCopies } from '../replica/saved-copies.js'
+import { valuesAside } from './persisted-stores.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Defaults } from '../data/defaults.js' */
@@ -81,7 +82,7 @@ export class DocumentLoad {
    * @param {Slices} given
    */
   async load(given) {
-    const [{ converter, model }, { record }] = [this.#replica, this.copies]
+    const { converter, model } = this.#replica
     const json = asTypeError(() => toShared(converter.toJson({ doc: given }).doc, this.#scope))
     const defaults = withDefaults({ doc: {} }, model.defaults).doc
     const keys = Object.keys(json).filter((key) => !isEqual(json[key], own(defaults, key)))
@@ -92,16 +93,47 @@ export class DocumentLoad {
         `only a method can change \`${guarded}\`: pass its data to one`,
       )
 
+    if (await this.#keep(pick(json, keys))) return false
+    await this.#updateRecord((stored) => stored)
+    return this.copies.mine.length === 0
+  }
+
+  /** Takes over the values that attached stores had saved on this device. */
+  async offerAttached() {
+    const { attachments, options } = this.#document
+    for (const [name, { keys }] of attachments) {
+      const [values, remove] = valuesAside(options, name, keys)
+      if (Object.keys(values).length === 0) continue
+      // The copy must belong to the user who is offered it.
+      await this.#node.ready
+      const json = toShared({ [name]: values }, this.#scope)
+      await this.#keep(json, true)
+      if (await this.copies.record.update((stored) => stored)?.then(() => true)) remove()
+    }
+  }
+
+  /**
+   * Stores a copy of the values that this device has not loaded before, and reviews it. Resolves with
+   * whether it has offered anything.
+   * @type {(json: Slices, isOnlyOffered?: boolean) => Promise<boolean | undefined>}
+   */
+  async #keep(json, isOnlyOffered) {
+    const { record } = this.copies
     await record.reading
     const { owner, isMine } = record
-    const loads = keys.map((name) => ({ owner, name, source: fingerprint(json[name]) }))
+    const loads = Object.keys(json).map((name) => ({
+      owner,
+      name,
+      source: fingerprint(json[name]),
+    }))
     /** @type {Copy | undefined} */
     let copy
     await this.#updateRecord((stored) => {
       const known = stored.loads.filter(isMine).map(({ name, source }) => name + source)
       const fresh = loads.filter(({ name, source }) => !known.includes(name + source))
       const names = fresh.map(({ name }) => name)
-      copy = fresh.length > 0 ? { owner, values: { doc: pick(json, names) } } : undefined
+      const origin = isOnlyOffered && { initial: names }
+      copy = fresh.length > 0 ? { owner, values: { doc: pick(json, names) }, ...origin } : undefined
       const copies = stored.copies.concat(copy ?? [])
       return { ...stored, loads: [...stored.loads, ...fresh].slice(-MAX_LOADS), copies }
     })
@@ -109,9 +141,7 @@ export class DocumentLoad {
       () => copy && this.#review(copy),
     )
     this.#reviews = review.catch(() => {})
-    if (await review) return false
-    await this.#updateRecord((stored) => stored)
-    return this.copies.mine.length === 0
+    return review
   }
 
   /**
@@ -121,15 +151,21 @@ export class DocumentLoad {
    */
   async #review(stored) {
     const [copy, { copies }] = [{ ...stored }, this]
-    await this.#fill(copy)
+    // A store's saved data may be private, and the room may be somebody else's. The app decides.
+    if (!copy.initial) await this.#fill(copy)
     await this.#node.settled()
     // A node that has sent an earlier page's changes reconnects, and is `forming` again meanwhile.
     if (!['member', 'forming'].includes(this.#node.status().phase))
       throw fail('CLOSED', 'the document is closed')
-    const state = withDefaults(this.#replica.provisional(), this.#replica.model.defaults)
-    const keys = Object.keys(copy.values.doc).filter(
-      (key) => !copies.unite(state, copy, this.#partOf(key)).isContained,
-    )
+    /** @param {Slices} state */
+    const lackedBy = (state) =>
+      Object.keys(copy.values.doc).filter(
+        (key) => !copies.unite(state, copy, this.#partOf(key)).isContained,
+      )
+    const written = this.#replica.provisional()
+    const keys = lackedBy(withDefaults(written, this.#replica.model.defaults))
+    // The page shows the data as its store's defaults, until somebody writes that key.
+    if (copy.initial && keys.length === 0 && lackedBy(written).length > 0) return false
     // Remove the shared keys from the copy. Otherwise a later visit would offer the items that
     // users have deleted from them since.
     const sent = Object.entries(copy.sent ?? {}).filter(([key]) => keys.includes(key))

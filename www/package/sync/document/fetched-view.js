@@ -27,7 +27,7 @@ const toShown = ({ options, state, initial }, stored) => {
   const converter = new Converter(parts)
   const [shown, defaults] = [state, initial].map((doc) => converter.toJson({ doc }).doc)
   if (Object.keys(stored).some((key) => !isEqual(shown[key], defaults[key]))) return undefined
-  const pass = { cache: new WeakMap(), rechecks: 0, isOrdered: true, freezes: false }
+  const pass = { cache: new WeakMap(), rechecks: 0, freezes: false }
   return converter.fromJson({ doc: reconcile(shown, stored, parts[0].scope, pass) }).doc
 }
 

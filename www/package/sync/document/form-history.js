@@ -1,10 +1,11 @@
 // What one form has written to the document: the value that it opened with, and all of its saves
 // that were not rolled back. Its next save is the difference from that.
-import { isSame } from './attached-key.js'
+import { isSame } from '../data/same.js'
 import { mergeForm } from './form-values.js'
 
 /** @import { Found } from '../data/app-path.js' */
-/** @import { Id, Scope } from '../data/scope.js' */
+/** @import { Step } from '../data/paths.js' */
+/** @import { Scope } from '../data/scope.js' */
 /** @typedef {{ from: unknown, to: unknown, scope: Scope, isApplied?: boolean }} Save */
 
 /** @type {(value: unknown, save: Save) => unknown} */
@@ -29,7 +30,7 @@ export class FormHistory {
   found
 
   /**
-   * @param {Id[]} path
+   * @param {Step[]} path
    * @param {unknown} from
    */
   constructor(path, from) {

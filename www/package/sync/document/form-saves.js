@@ -8,19 +8,19 @@ import { fail } from '../../common/errors.js'
 import { findValue, withValue } from '../data/app-path.js'
 import { enter } from '../data/scope.js'
 import { isPlain, pick } from '../data/values.js'
-import { isSame } from './attached-key.js'
+import { isSame } from '../data/same.js'
 import { FormHistory } from './form-history.js'
 import { checkIds, completed, mergeForm } from './form-values.js'
 
 /** @import { Found } from '../data/app-path.js' */
 /** @import { Update } from '../data/change.js' */
-/** @import { Id } from '../data/scope.js' */
+/** @import { Step } from '../data/paths.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { DocumentConnection } from './document-connection.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 /**
  * @typedef {object} Form One call of `saveChanges`.
- * @property {Id[]} path
+ * @property {Step[]} path
  * @property {any} from
  * @property {any} to
  * @property {{ path: string[], value: unknown }} dropped What the app gets back if it is not sent.
@@ -133,11 +133,12 @@ export class FormSaves {
     }
     if (found) checkIds(state, found, this.#scope)
 
-    const scope = (found?.ids ?? path).reduce(enter, this.#scope)
+    const ids = found?.ids ?? form.dropped.path
+    const scope = ids.reduce(enter, this.#scope)
     const to = completed(form.to, from, scope)
     if (isSame(from, to)) return {}
     const { value, dropped, isDeleted } = mergeForm({ from, to }, found, scope)
-    this.#connection.reportDropped((found?.ids ?? path).map(String), dropped)
+    this.#connection.reportDropped(ids.map(String), dropped)
     if (!found || isDeleted) return {}
 
     history.found = found
@@ -174,7 +175,7 @@ export class FormSaves {
    */
   #findMoved(state, { path, from }) {
     for (let end = path.length; end > 1; end--) {
-      const candidates = this.#connection.pathsOfMoved(path[end - 1]).flatMap((item) => {
+      const candidates = this.#connection.pathsOfMoved(`${path[end - 1]}`).flatMap((item) => {
         const found = findValue(state, [...item, ...path.slice(end)], this.#scope)
         return found && isAlike(found.value, from) ? [found] : []
       })

@@ -6,11 +6,12 @@ import { Converter } from '../data/converter.js'
 import { enter, idName, idOf, isId, isLocal, kindOf, toShared } from '../data/scope.js'
 import { isContainer, isPlain, isSameKind, own } from '../data/values.js'
 import { mergeValues } from '../merge/three-way.js'
-import { isSame } from './attached-key.js'
+import { isSame } from '../data/same.js'
 
 /** @import { Found } from '../data/app-path.js' */
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Scope } from '../data/scope.js' */
+/** @import { DocumentConnection } from './document-connection.js' */
 
 /**
  * Adds the properties for which a form has no field, unless it has chosen another record.
@@ -84,12 +85,31 @@ export const mergeForm = (form, found, scope) => {
   const isDeleted = !found || (current === undefined && Boolean(from))
   const merged = mergeValues({ from, to, current, isDeleted }, scope)
   const freezes = isContainer(json[2]) && Object.isFrozen(json[2])
-  const pass = { cache: new WeakMap(), rechecks: 0, isOrdered: false, freezes }
+  const pass = { cache: new WeakMap(), rechecks: 0, freezes }
   const kept = reconcile(json[2], merged.value, scope, pass)
   const { value } = converter.fromJson({ value: kept }, { value: found?.value })
   return {
     value: withLocalChanges(value, form.from, form.to, scope),
     dropped: merged.dropped,
     isDeleted,
+  }
+}
+
+/**
+ * Repeats an edit of an older value in the current one, and reports what no longer fits.
+ * @param {DocumentConnection} connection
+ * @param {string[]} path
+ * @param {{ from: unknown, to: unknown }} edit
+ * @param {unknown} current
+ */
+export const mergedEdit = (connection, path, edit, current) => {
+  try {
+    const scope = path.reduce(enter, connection.scope)
+    const { value, dropped } = mergeForm(edit, { value: current }, scope)
+    connection.reportDropped(path, dropped)
+    return value
+  } catch {
+    // It is no JSON, which the change reports.
+    return edit.to
   }
 }

@@ -3,10 +3,10 @@
 //
 // Only the engine can show the result of a method, a form or an undo. The user has made their later
 // edits without those results, so such an edit is merged into them.
-import { enter } from '../data/scope.js'
 import { pick } from '../data/values.js'
-import { mergeForm } from './form-values.js'
+import { mergedEdit } from './form-values.js'
 
+/** @import { Update } from '../data/change.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Task } from '../replica/work-queue.js' */
 /** @import { DocumentConnection } from './document-connection.js' */
@@ -18,8 +18,8 @@ const changedKeys = (before, after) =>
 
 /** @type {(document: SharedDocument, connection: DocumentConnection) => void} */
 export const catchUp = (document, connection) => {
-  const { queue, held, state, interim } = document
-  const { replica, scope } = connection
+  const { queue, held, state, interim, resets } = document
+  const { replica } = connection
   /** The keys that have a result which the user has not seen. */
   const unseen = new Set()
   /** @type {Slices} What the user saw after their last step. */
@@ -39,29 +39,16 @@ export const catchUp = (document, connection) => {
     document.state = { ...document.state, ...pick(before, keys) }
   }
 
-  /** @type {(key: string, from: unknown, to: unknown) => unknown} */
-  const merged = (key, from, to) => {
-    try {
-      const { value, dropped } = mergeForm(
-        { from, to },
-        { value: document.state[key] },
-        enter(scope, key),
-      )
-      connection.reportDropped([key], dropped)
-      return value
-    } catch {
-      // It is no JSON, which the change reports.
-      return to
-    }
-  }
-
-  /** @type {(before: Slices, after: Slices, isStaged?: boolean) => void} */
-  const repeatEdit = (before, after, isStaged) => {
+  /** @param {Omit<Update, 'label'>} edit */
+  const repeatEdit = ({ before, after, isStaged, resets = [] }) => {
     const changes = changedKeys(before, (seen = after)).map((key) => [
       key,
-      unseen.has(key) ? merged(key, before[key], after[key]) : after[key],
+      unseen.has(key)
+        ? mergedEdit(connection, [key], { from: before[key], to: after[key] }, document.state[key])
+        : after[key],
     ])
-    document.apply(Object.fromEntries(changes), isStaged)
+    document.resets = [...resets]
+    if (!document.apply(Object.fromEntries(changes), isStaged)) document.resets = []
   }
 
   /** @param {Context & Task} step */
@@ -83,7 +70,7 @@ export const catchUp = (document, connection) => {
     for (const step of /** @type {any[]} */ (task ? [task] : edits)) {
       follow(step)
       if (step.run) repeatCall(step)
-      else repeatEdit(step.before, step.after, step.isStaged)
+      else repeatEdit(step)
     }
     queue.flush()
   }
@@ -92,5 +79,5 @@ export const catchUp = (document, connection) => {
   if (!held) return
   document.held = { ...held, base: document.state }
   connection.hold()
-  repeatEdit(held.base, state)
+  repeatEdit({ before: held.base, after: state, resets })
 }

@@ -1,19 +1,16 @@
 // Saves the mutations of Vue's and Svelte's `useShared`, and keeps a loop of them linear. Each new
 // version of a list is a copy of it, so a handler's later writes are only staged: the document
 // builds one version for all of them when somebody reads its state, or at the end of the handler.
+import { MAX_ACTION_BYTES } from '../../common/limits.js'
 import { internalsOf } from '../../common/source.js'
 import { pick, shallowCopy } from '../data/values.js'
 import { DATA } from '../data/without-proxies.js'
 import { sizeOfWrite } from './write-size.js'
 
 /** @import { SharedSource } from '../../types/shared.js' */
-/** @import { Place } from '../data/item-identity.js' */
+/** @import { Branch } from '../data/branch.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { SharedDocument } from './shared-document.js' */
-/**
- * @typedef {{ data: any, key: any, place: Place, path: Branch[], root: Branch }} Branch What the
- *   document needs of bindings/mutable/branch.js.
- */
 /** @typedef {{ source: SharedSource<any>, root: Branch }} Tree */
 /**
  * @typedef {object} Write One assignment, deletion, or call of a list's method.
@@ -104,7 +101,7 @@ export class MutationWriter {
   #canStage({ held, queue, connection, options }, write) {
     if (held) return true
     if ((queue.open?.edits.length ?? 0) < UNSTAGED) return false
-    const maxBytes = connection?.host.maxBytes ?? options.maxActionBytes ?? 2 ** 20
+    const maxBytes = connection?.host.maxBytes ?? options.maxActionBytes ?? MAX_ACTION_BYTES
     const limit = Math.min(maxBytes, MAX_STAGED) / 8
     return (this.#size += sizeOfWrite(write, limit)) < limit
   }

@@ -1,7 +1,8 @@
 // `saveChanges` checks and copies its arguments. The engine does the rest: see form-saves.js.
 import { badArgument, invalidArgument } from '../../common/options.js'
 import { internalsOf } from '../../common/source.js'
-import { isId } from '../data/scope.js'
+import { checkedPath } from '../data/app-path.js'
+import { spellPath } from '../data/paths.js'
 import { isContainer, isPlain } from '../data/values.js'
 import { DATA, toData } from '../data/without-proxies.js'
 
@@ -22,9 +23,7 @@ const isLive = (value, above = []) =>
 export const saveChanges = (shared, path, values) => {
   const document = /** @type {SharedDocument | undefined} */ (internalsOf(shared)?.document)
   if (!document) throw badArgument('saveChanges', 'a document', shared)
-  const steps = typeof path === 'string' ? path.split('.') : path
-  if (!Array.isArray(steps) || !steps.every(isId))
-    throw badArgument('saveChanges', "a key, or a path such as ['cards', id]", path)
+  const steps = checkedPath('saveChanges', path, 0)
   if (!isPlain(values) || !('from' in values && 'to' in values))
     throw badArgument('saveChanges', 'an object with `from` and `to`', values)
   if (isLive(values.from))
@@ -34,6 +33,6 @@ export const saveChanges = (shared, path, values) => {
   // Like any edit, this reopens a released document, and throws during server rendering.
   shared.set({})
   const [from, to] = [toData(values.from), toData(values.to)]
-  const dropped = { path: steps.map(String), value: to }
-  document.save({ path: [...steps], from, to, dropped })
+  const dropped = { path: spellPath(steps).map(String), value: to }
+  document.save({ path: steps, from, to, dropped })
 }

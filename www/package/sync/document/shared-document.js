@@ -14,7 +14,7 @@ import { jobs } from '../../common/finishing.js'
 import { freeze } from '../../common/freeze.js'
 import { loginStamp } from '../../common/login.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
-import { isSameList, pick } from '../data/values.js'
+import { getIn, isSameList, pick } from '../data/values.js'
 import { withoutProxies } from '../data/without-proxies.js'
 import { WorkQueue } from '../replica/work-queue.js'
 import { DocumentListeners } from './document-listeners.js'
@@ -87,6 +87,8 @@ export class SharedDocument {
    * @type {Handle | undefined}
    */
   #handle
+  /** @type {(() => unknown) | undefined} */ #releaseEarly
+  /** @type {Promise<void> | undefined} See readiness.js. */ ready
   #loadEngine
   /** @type {Promise<void> | undefined} */ #loading
   /** @type {Connect | undefined} */ #connect
@@ -137,6 +139,8 @@ export class SharedDocument {
    * @type {Held | undefined}
    */
   held
+  /** @type {string[][]} The paths that were set to `undefined`, until their edit is queued. */
+  resets = []
   status = FIRST_STATUS
   /** @type {Map<string, Attachment>} */ attachments = new Map()
   listeners = new DocumentListeners()
@@ -178,6 +182,7 @@ export class SharedDocument {
     // A new handle may belong to another user.
     if (!this.#isInUse) this.interim = DEFAULTS
     this.options = options
+    if (this.connection?.fitsOptions() === false) this.ready = undefined
     this.addDefaults(defaultsOf(options.initial ?? {}))
   }
 
@@ -201,7 +206,7 @@ export class SharedDocument {
   #applyDefinition() {
     if (!this.#isRedefined) return
     this.#isRedefined = false
-    if (this.connection) this.#error = null
+    if (this.connection) this.#clearError()
     this.#attempt(() => {
       if (this.#phase !== 'open') return
       if (this.connection?.fitsOptions()) return this.connection.updateDefaults()
@@ -218,12 +223,21 @@ export class SharedDocument {
   retain(handle) {
     const user = { handle }
     this.#users.add(user)
+    this.#releaseEarly?.()
     this.#chooseHandle()
     this.#reopen()
     if (this.#phase === 'idle' || this.#phase === 'closed') this.#loading = this.#load()
     /** @type {Promise<void> | undefined} */
     let released
     return () => (released ??= this.#release(user))
+  }
+
+  /**
+   * Like `retain`, but the next user takes over. Does nothing if the document has one.
+   * @param {Handle} handle
+   */
+  retainUntilUsed(handle) {
+    if (this.#users.size === 0) return (this.#releaseEarly = this.retain(handle))
   }
 
   #chooseHandle() {
@@ -249,7 +263,7 @@ export class SharedDocument {
 
   async #load() {
     this.#phase = 'loading'
-    this.#error = null
+    this.#clearError()
     const connect = await this.#loadEngine(this).catch((error) => this.#fail(error))
     const { headStart } = this
     this.headStart = undefined
@@ -342,6 +356,7 @@ export class SharedDocument {
 
   #disconnect() {
     const closing = this.connection?.close()
+    this.ready = undefined
     this.connection = this.queue.send = undefined
     this.interim = DEFAULTS
     this.state = this.initial
@@ -373,6 +388,11 @@ export class SharedDocument {
       this.#fail(error)
     }
     this.notify()
+  }
+
+  #clearError() {
+    if (this.#error) this.ready = undefined
+    this.#error = null
   }
 
   /** @param {any} error */
@@ -552,21 +572,20 @@ export class SharedDocument {
       return false
     }
     if (this.firstView) this.firstView.isEdited = true
-    this.state = withDefaults({ ...before, ...changes }, this.defaults)
+    const next = { ...before, ...changes }
+    const complete = withDefaults(next, this.defaults)
+    for (const { path } of complete === next ? [] : this.defaults)
+      if (getIn(next, path) === undefined) this.resets.push(path)
+    this.state = complete
     if (!this.held) this.#addEdit(before, isStaged)
     return true
   }
 
   /** @type {(before: Slices, isStaged?: boolean) => void} */
   #addEdit(before, isStaged) {
-    if (this.connection) this.connection.addEdit(before, this.state, isStaged)
-    else
-      this.queue.addEdit({
-        ...this.#noteWaiting(before),
-        after: this.state,
-        label: 'set',
-        isStaged,
-      })
+    const edit = { after: this.state, label: 'set', isStaged, resets: this.resets.splice(0) }
+    if (this.connection) this.connection.addEdit(before, edit)
+    else this.queue.addEdit({ ...this.#noteWaiting(before), ...edit })
   }
 
   /** Starts a gesture that neither sends nor receives changes, or joins the one that is running. */
@@ -597,6 +616,7 @@ export class SharedDocument {
     this.held = undefined
     if (!isCommit) this.state = base
     else if (changes) this.#addEdit(base)
+    this.resets = []
     this.#addTask((connection) => connection.resume())
     this.notify()
     return changes

@@ -7,7 +7,7 @@ import { patchObject } from '../data/copies.js'
 import { keysOf } from '../../common/difference.js'
 import { spend } from '../../common/work.js'
 import { enter, enterItem, idName, isId, kindOf } from '../data/scope.js'
-import { isPlain, own } from '../data/values.js'
+import { isPlain, own, pick } from '../data/values.js'
 import { fingerprint } from './identity.js'
 import { ItemList } from './item-list.js'
 import { editedList, openList, withPlacements } from './keyed-list.js'
@@ -359,6 +359,12 @@ export class Cell {
     for (const [i, item] of items.entries()) if (moving.has(item)) list.insert(item, items[i - 1])
     this.#members = undefined
     this.#touch()
+  }
+
+  /** @param {string[]} keys All keys of this object. */
+  reorderKeys(keys) {
+    this.#value = pick(this.value, keys)
+    if (this.parent) this.parent.#touch()
   }
 
   /** @returns {ItemList<Cell>} */

@@ -20,6 +20,7 @@ import { Draft } from './draft.js'
 import { excerptOf } from './excerpt.js'
 import { idCounter } from './id-counts.js'
 import { deriveKeys, fingerprint, idKey, isGlobal, nameOf } from './identity.js'
+import { keyMoves } from './key-order.js'
 import { matchItems } from './matching.js'
 import { Moves } from './moves.js'
 import { Editor } from './operations.js'
@@ -131,10 +132,13 @@ class Comparison {
   /** @type {(before: any, after: any, cell: Cell, scope: Scope) => void} */
   #compareObjects(before, after, cell, scope) {
     const { removed, added } = checkedDifference(before, after)
-    for (const key of new Set([...added.keys(), ...removed.keys()])) {
+    const changed = new Set([...added.keys(), ...removed.keys()])
+    for (const key of changed) {
       if (!isLocal(scope, key))
         this.compare(own(before, key), own(after, key), cell.field(key), enterShared(scope, key))
     }
+    const places = keyMoves(before, after, changed, scope)
+    if (places.length > 0) this.#edits.push({ op: 'keys', path: cell.path, places })
   }
 
   /** @type {(after: unknown, cell: Cell, scope: Scope, seen?: string) => void} */

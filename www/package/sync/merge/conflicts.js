@@ -53,7 +53,7 @@ export const describe = (edit) => {
   if (edit.op === 'delta') return { path, value: edit.delta, string: edit.path }
   if (edit.op === 'text') return { path, value: insertedBy(edit) }
   if (edit.op === 'count') return { path, value: edit.to ?? 0 }
-  return edit.op === 'order' || edit.value === undefined ? { path } : { path, value: edit.value }
+  return 'value' in edit && edit.value !== undefined ? { path, value: edit.value } : { path }
 }
 
 /**
@@ -73,7 +73,7 @@ export const inserts = (edit) =>
  * Whether a value is an object like `{ x, y }`, which the first drag of an item may create.
  * @param {unknown} value
  */
-const isPosition = (value) => isPlain(value) && Object.values(value).every(Number.isFinite)
+export const isPosition = (value) => isPlain(value) && Object.values(value).every(Number.isFinite)
 
 /**
  * Whether an edit types or adds something. A string is set with `expects` if its text edit would be
@@ -141,6 +141,7 @@ const reportOfMiss = (edit, draft, isDocument) => {
  * @returns {['dropped' | 'missed', Dropped] | undefined}
  */
 export const conflictOf = (edit, outcome, { before, after }, { hasSameKeys, isDocument }) => {
+  if (edit.op === 'keys') return undefined
   if (outcome !== 'applied') {
     const report =
       outcome === 'removed' && hasSameKeys ? reportOfMiss(edit, after, isDocument) : 'dropped'

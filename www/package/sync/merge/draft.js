@@ -1,5 +1,6 @@
 // A draft holds the synced data of a state while it is edited, and resolves paths in that data.
 import { spend } from '../../common/work.js'
+import { STORED_DEEP } from '../data/paths.js'
 import { idName, patternsOf, scopeAt } from '../data/scope.js'
 import { META, getIn, own, setIn } from '../data/values.js'
 import { Cell } from './cell.js'
@@ -71,7 +72,7 @@ export class Draft {
       const path = name.split('.')
       const scope =
         this.#parts.find((part) => part.name === name)?.scope ??
-        scopeAt(path, [], patternsOf(this.#meta.rules))
+        scopeAt(path, [], patternsOf(this.#meta.rules, STORED_DEEP))
       const ids = own(this.#meta.ids, name)
       this.#roots.set(name, new Cell(scope, name, getIn(this.#state, path), ids))
     }

@@ -1,8 +1,9 @@
 // Checks a page's edits against the judge's state, and notes which of them no longer fit.
 import { fail } from '../../common/errors.js'
-import { CHANGE, UNDO } from '../data/change.js'
+import { ADD, CHANGE, LOAD, UNDO } from '../data/change.js'
 import { RESERVED, appPathOf, enterItem, hasLocal, isId, isLocal } from '../data/scope.js'
 import { META, isPlain, own } from '../data/values.js'
+import { fitAddition } from './additions.js'
 import { Cell } from './cell.js'
 import { conflictOf, conflictOfUndo, describe, sourceOf } from './conflicts.js'
 import { applyDelta, isDelta } from './delta.js'
@@ -16,6 +17,7 @@ import { joinRuns, splitRuns } from './runs.js'
 import { hasTexts, textAfter } from './text-history.js'
 import { fitText, isTextEdit } from './text-judge.js'
 import { fitPlaces } from './undo-places.js'
+import { sparingUnseen } from './unseen-moves.js'
 
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
@@ -99,6 +101,7 @@ const checkShape = (edit, parts, rules) => {
       ) && edit.items.every(Array.isArray),
     remove: () => isListOf(edit.items, (item) => Array.isArray(item) && isId(item[0])),
     order: () => isListOf(edit.places, (place) => isListOf(place?.ids, isId)),
+    keys: () => isListOf(edit.places, (place) => isListOf(place?.ids, (key) => `${key}` === key)),
     move: () => isPath(edit.to),
   }
   if (!isPath(edit?.path) || !own(shapes, edit.op)?.())
@@ -233,12 +236,12 @@ export const judgeEdits = (change, state, parts, options = {}) => {
   }
   let rewritten = 0
   /**
-   * An edit that was fitted to a grid repeats stored values and paths, so it can be far larger.
+   * A fitted edit repeats stored values and paths, so it can be far larger.
    * @param {Edit} edit
    */
   const countRewritten = (edit) => {
     rewritten += JSON.stringify(edit).length
-    if (rewritten > MAX_COPIED) throw fail('TOO_LARGE', 'a change pads too many filled cells')
+    if (rewritten > MAX_COPIED) throw fail('TOO_LARGE', 'a change has too many conflicts')
   }
   // Join the edits before judging them. Joining can reorder hand-written edits, and the reducer
   // gets the joined ones.
@@ -246,11 +249,15 @@ export const judgeEdits = (change, state, parts, options = {}) => {
   const isLate = change.isLate && !wholeOf
   const split = splitRuns(edits.map((edit) => withoutNote(edit, isLate)))
   const packed = joinRuns(isUndo ? fitPlaces(keepReferences(split, state), state) : split)
+  const holds = Array.isArray(change.holds) && new Set(change.holds)
+  const isCopy = [UNDO, LOAD, ADD].includes(label)
   const judged = splitRuns(packed).flatMap((given) => {
-    const edit = given.op === 'text' ? placeText(given) : given
-    checkValues(edit, draft)
-    const fitted = fitPadding(edit, draft)
-    for (const it of fitted) if (it !== edit) countRewritten(it)
+    const placed = given.op === 'text' ? placeText(given) : given
+    checkValues(placed, draft)
+    const spared = holds ? sparingUnseen(placed, draft.find(placed.path), holds) : placed
+    const { counts, edit, colliding } = fitAddition(spared, draft, isCopy)
+    const fitted = [...counts, ...fitPadding(edit, draft)]
+    for (const it of fitted) if (it !== placed) countRewritten(it)
     const outcome = fitted.map((it) => editor.apply(it))[fitted.length - 1]
     const whole = outcome === 'mismatch' && !isUndo && wholeOf?.(edit)
     if (whole) return editor.apply(whole) && whole
@@ -260,8 +267,8 @@ export const judgeEdits = (change, state, parts, options = {}) => {
     const hasSameKeys = edit.op === 'delta' || own(bases, name) === state[META].merge.bases[name]
     const page = { isDocument, hasSameKeys: hasSameKeys && hasSameDefaults }
     const conflict = isUndo
-      ? isDocument && conflictOfUndo(edit, outcome)
-      : conflictOf(edit, outcome, drafts, page)
+      ? isDocument && conflictOfUndo(colliding, outcome)
+      : conflictOf(colliding, outcome, drafts, page)
     if (conflict && !isOnlyPadding(edit)) report(given, ...conflict)
     return fitted
   })

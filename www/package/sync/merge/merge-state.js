@@ -7,6 +7,7 @@ import { META, getIn, isEmpty, map, own, setIn } from '../data/values.js'
 import { compareParts } from './compare.js'
 import { Draft } from './draft.js'
 import { fingerprint, keySource } from './identity.js'
+import { OrderInverses } from './key-order.js'
 import { shorten } from './long-values.js'
 import { Editor } from './operations.js'
 import { joinRuns, splitRuns } from './runs.js'
@@ -14,6 +15,7 @@ import { forgetTexts, hasTexts } from './text-history.js'
 import { withNeighbors } from './undo-places.js'
 
 /** @import { Part } from '../data/parts.js' */
+/** @import { Id, Rules } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { MergeMeta } from './draft.js' */
 /** @import { Edit, PackedEdit } from './operations.js' */
@@ -25,6 +27,8 @@ import { withNeighbors } from './undo-places.js'
  * @property {Record<string, string>} [bases] The `bases` (draft.js) of the state that the page has
  *   edited.
  * @property {import('../data/defaults.js').Defaults} [defaults] The judge turns them into edits.
+ * @property {Rules} [rules] The rules that it adds to the state: see added-rules.js.
+ * @property {Id[]} [holds] See unseen-moves.js.
  * @property {string} [id] For the judge, like `reverts`: see node/real-inverses.js.
  * @property {string[]} [reverts]
  * @property {import('../data/change.js').Dropped[]} [dropped] Added by the judge.
@@ -151,13 +155,17 @@ export const invertEdits = ({ edits }, before) => {
   const editor = new Editor(draft, (inverse, cell) =>
     inverses.push(cell ? shorten(inverse, cell) : inverse),
   )
+  const orders = new OrderInverses()
   for (const edit of splitRuns(edits)) {
+    inverses.push(...orders.note(edit, draft))
     // An undo keeps a stored default, because the pending edits of others may point into it.
     if ('isDefault' in edit) new Editor(draft).apply(edit)
     else editor.apply(edit)
   }
-  return inverses.length > 0
-    ? { type: CHANGE, label: UNDO, edits: joinRuns(inverses.reverse()) }
+  orders.finish()
+  const needed = inverses.filter((edit) => edit.op !== 'keys' || edit.places.length > 0)
+  return needed.length > 0
+    ? { type: CHANGE, label: UNDO, edits: joinRuns(needed.reverse()) }
     : undefined
 }
 

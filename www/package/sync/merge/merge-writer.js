@@ -6,6 +6,7 @@ import { withDefaults } from '../data/defaults.js'
 import { readParts } from '../data/parts.js'
 import { enter, enterItem, isEqual, kindOf, toShared } from '../data/scope.js'
 import { META, getIn, isContainer, isSameKind, isSameList, own, pick } from '../data/values.js'
+import { withLengthGuard } from './additions.js'
 import { compareParts } from './compare.js'
 import { needsInferredHint } from './conflicts.js'
 import { Draft } from './draft.js'
@@ -22,18 +23,20 @@ import { suggestRule } from './suggestions.js'
 import { editOfCurrent, typingIn } from './text-edits.js'
 import { hasTexts } from './text-history.js'
 import { editOfText, foldedEdit, withTextEdits } from './text-writer.js'
+import { movedInside } from './unseen-moves.js'
 import { AuthoredValues } from './authored-values.js'
 
 /** @import { Dropped, Freshness, Update, WriteContext, WriteOptions, Written } from '../data/change.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Part } from '../data/parts.js' */
-/** @import { Rules, Scope } from '../data/scope.js' */
+/** @import { Id, Rules, Scope } from '../data/scope.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Cell } from './cell.js' */
 /** @import { Context } from './compare.js' */
 /** @import { Change } from './merge-state.js' */
 /** @import { Edit, PackedEdit, SetEdit } from './operations.js' */
 /** @import { Input } from './text-writer.js' */
+/** @typedef {WriteContext & Pick<Update, 'resets'> & { reportsAll?: boolean }} Applying */
 /** @typedef {{ edits: PackedEdit[], state: Slices }} Applied A change, and the state before it. */
 
 /**
@@ -65,6 +68,10 @@ export const isCounting = ({ value }, cell) =>
   typeof value === 'number' &&
   kindOf(cell.scope) === 'counter' &&
   (cell.isMissing || typeof cell.value === 'number')
+
+/** @type {(edit: SetEdit, resets?: string[][]) => boolean} */
+const isReset = ({ path }, resets = []) =>
+  resets.some((reset) => reset.every((key, i) => key === path[i + 1]))
 
 /**
  * Adds a guard to an edit that was made on outdated data, so that it cannot overwrite a list or
@@ -305,7 +312,7 @@ export class MergeWriter {
    * @type {(parts: Part[], update: Update, options: WriteOptions) => Written | undefined}
    */
   write(parts, update, { unwritten, fits, isGesture, ...context }) {
-    const { before, after, between, isImport, forms, input } = update
+    const { before, after, between, isImport, forms, input, resets } = update
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
     const compared = this.#compare(parts, before, after, { between, isImport })
@@ -322,7 +329,9 @@ export class MergeWriter {
     for (const { name } of changed) this.#shown[name] = after[name]
     if (edits.length === 0) return { names: [], fields: {} }
 
-    if (forms?.length) return this.#apply(edits, { ...context, reportsAll: true })
+    // These are not folded, because a comparison of the results could not tell them.
+    if (forms?.length || resets?.length)
+      return this.#apply(edits, { ...context, reportsAll: Boolean(forms?.length), resets })
 
     const [previous, settlePrevious] = [this.#newest, this.#settleNewest]
     const typing = typingIn(edits)
@@ -367,12 +376,14 @@ export class MergeWriter {
   /**
    * Applies edits to the draft, and returns them as they are sent.
    * @param {Edit[]} edits
-   * @param {WriteContext & { reportsAll?: boolean }} context
+   * @param {Applying} context
    * @param {Slices} [state] The draft's state, if the next change may be folded into this one.
    * @returns {Written}
    */
   #apply(edits, context, state) {
     const { draft } = this
+    /** @type {Id[][]} */
+    const holds = []
     const prepared = edits.map((edit) => {
       // Setting a scalar changes no other edit's target.
       const last = this.#unapplied.at(-1)
@@ -383,6 +394,8 @@ export class MergeWriter {
       /** @type {Edit} */
       const sent = cell && needsInferredHint(cell) ? { ...form, isInferred: true } : form
       this.authored?.note(edit, draft)
+      const inside = movedInside(edit, cell)
+      if (inside) holds.push(inside)
       // Apply a text edit to the current revision, because the page may have more pending edits
       // than the history keeps.
       this.#unapplied.push(cell && edit.op === 'text' ? editOfCurrent(cell, edit) : edit)
@@ -403,20 +416,25 @@ export class MergeWriter {
       edits: packed,
       ...(needsBases && { bases: pick(this.#bases, names) }),
       ...(defaults.length > 0 && { defaults }),
+      ...(holds.length > 0 && { holds: holds.flat() }),
+      ...(context.addedRules && { rules: context.addedRules }),
     }
-    // The judge adds the defaults, and rewrites text edits.
+    // The judge adds the defaults and rules, and rewrites text edits.
     const isFinal =
-      !this.#written && defaults.length === 0 && edits.every(({ op }) => op !== 'text')
+      !this.#written &&
+      !context.addedRules &&
+      defaults.length === 0 &&
+      edits.every(({ op }) => op !== 'text')
     if (!isFinal) this.#basis = undefined
     this.#isExact &&= prepared.every(({ sent }) => isExact(sent))
     this.#written = this.#basis && { sent: JSON.stringify(packed) }
     return { names, fields, onSettled }
   }
 
-  /** @type {(edit: Edit, cell: Cell, context: WriteContext) => [Edit, (() => void)?]} */
-  #prepare(edit, cell, { freshness, isConnected, mayBeLate }) {
+  /** @type {(edit: Edit, cell: Cell, context: Applying) => [Edit, (() => void)?]} */
+  #prepare(edit, cell, { freshness, isConnected, mayBeLate, resets }) {
     if (edit.op !== 'set') return [guarded(edit, undefined, freshness)]
-    if (this.#hasCounters && isCounting(edit, cell))
+    if (this.#hasCounters && isCounting(edit, cell) && !isReset(edit, resets))
       return [countEdit(edit.path, cell.value, edit.value)]
     const suggestion = this.#warn && suggestRule(edit, cell)
     if (suggestion) this.#warn?.(suggestion)
@@ -425,7 +443,7 @@ export class MergeWriter {
     const isBlind = this.#model.defaults && freshness === 'early'
     const safe = isBlind
       ? { ...edit, expects: fingerprint(cell.value) }
-      : guarded(edit, cell.value, freshness)
+      : guarded(withLengthGuard(edit, cell), cell.value, freshness)
     const [form, settle] = this.#longValues.prepare(safe, cell, isConnected)
     return [mayBeLate ? withNote(form, cell) : form, settle]
   }

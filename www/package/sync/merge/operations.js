@@ -3,9 +3,11 @@
 //
 // Because all nodes apply the edits in the same order, the rules for moves are short: the last move
 // of an item wins, and a move into the item itself is skipped.
+import { keysOf } from '../../common/difference.js'
 import { spend } from '../../common/work.js'
 import { placesOf, reorder } from '../data/order.js'
 import { isEqual, isWhole, kindOf } from '../data/scope.js'
+import { isSameList } from '../data/values.js'
 import { Cell } from './cell.js'
 import { applyDelta } from './delta.js'
 import { fingerprint, isGlobal, nameOf } from './identity.js'
@@ -62,6 +64,10 @@ import { storeText, textAfter, withoutHistories } from './text-history.js'
  * @typedef {{ op: 'order', path: Path, places: ({ ids: Id[], expects?: Place } & Place)[] }} Order
  *   Moves items within a list. It does not bring back one that has left.
  */
+/**
+ * @typedef {{ op: 'keys', path: Path, places: ({ ids: Id[] } & Place)[] }} Keys Moves keys within an
+ *   object. It has no inverse of its own: see key-order.js.
+ */
 /** @typedef {{ op: 'remove', path: Path, items: [key: Id, expects?: string][] }} Remove */
 /**
  * @typedef {{ op: 'delta', path: Path, delta: unknown, expects: string }} Delta Changes the whole
@@ -73,7 +79,7 @@ import { storeText, textAfter, withoutHistories } from './text-history.js'
  *   unless somebody else has changed the counter.
  */
 /**
- * @typedef {(SetEdit | Splice | Delta | Count | TextEdit | Add | Move | Order) & { isInferred?: true }} Edit
+ * @typedef {(SetEdit | Splice | Delta | Count | TextEdit | Add | Move | Order | Keys) & { isInferred?: true }} Edit
  *   `isInferred` is for the judge: see conflicts.js.
  */
 /** @typedef {Edit | Remove} PackedEdit See runs.js. */
@@ -105,6 +111,13 @@ export const finderFor = (list) => {
       ? undefined
       : (list.item(key) ?? list.item(nameOf([[key]], (name ??= nameOf(list.path)))))
 }
+
+/**
+ * The item that a new one with this key is merged into, if any. `name` is that of the list.
+ * @type {(draft: Draft, list: Cell, name: Id, key: Id) => Cell | undefined}
+ */
+export const existingItem = (draft, list, name, key) =>
+  list.item(key) ?? list.member(key) ?? (isGlobal(key) ? undefined : draft.findMoved([[key]], name))
 
 /**
  * The item after which a new or moved item is inserted, or `undefined` for the start of the list.
@@ -181,7 +194,9 @@ export class Editor {
     if (edit.op === 'count') return this.#count(cell, edit)
     if (edit.op === 'text') return this.#text(cell, edit)
     if (edit.op === 'move') return this.#move(cell, edit)
-    if (!cell.isList) return cell.isMissing ? 'removed' : 'mismatch'
+    if (!(edit.op === 'keys' ? cell.isObject : cell.isList))
+      return cell.isMissing ? 'removed' : 'mismatch'
+    if (edit.op === 'keys') return this.#keys(cell, edit)
     return edit.op === 'add' ? this.#add(cell, edit) : this.#order(cell, edit)
   }
 
@@ -238,10 +253,7 @@ export class Editor {
     let outcome = 'applied'
     for (const [key, value, ids] of items) {
       const item = new Cell(list, key, value, ids)
-      const existing =
-        list.item(key) ??
-        list.member(key) ??
-        (isGlobal(key) ? undefined : this.#draft.findMoved([[key]], name))
+      const existing = existingItem(this.#draft, list, name, key)
       if (existing) {
         if (this.#merge(existing, item, isGuarded) !== 'applied') outcome = 'mismatch'
       } else if (list.isPositional && key !== Number(previous?.key ?? -1) + 1) {
@@ -285,6 +297,18 @@ export class Editor {
       this.#inverses?.({ op: 'order', path: list.path, places: placesBack(list, items, old) })
     }
     return fitting.every(({ ids }) => ids.every((key) => list.item(key))) ? 'applied' : 'removed'
+  }
+
+  /** @type {(object: Cell, edit: Keys) => Outcome} */
+  #keys(object, { places }) {
+    const { value } = object
+    const old = keysOf(value)
+    spend(100 * old.length)
+    const keys = reorder(old, places).filter((key) => Object.hasOwn(value, key))
+    if (isSameList(old, keys)) return 'applied'
+    object.reorderKeys(keys.map(String))
+    this.hasChanged = true
+    return 'applied'
   }
 
   /** @type {(item: Cell, edit: Move) => Outcome} */

@@ -1,4 +1,5 @@
 // Checks a page's edit of a text, and fits it to the judge's state.
+import { MAX_WORD } from '../../addons/text/align.js'
 import { match, placeEdit, stepIn } from '../../addons/text/edits.js'
 import { runsSince } from '../../addons/text/ranges.js'
 import { fingerprint } from './identity.js'
@@ -45,7 +46,6 @@ const withContext = (step) => ({ ...step, before: step.before ?? '', after: step
  * @type {(cell: Cell, edit: TextEdit) => boolean}
  */
 const hasBaseline = (cell, edit) => {
-  if (!textAfter(cell, edit)) return false
   if (edit.steps.length === 0) return true
   const history = historyOf(cell)
   let [seen, offset] = ['', 0]
@@ -58,6 +58,22 @@ const hasBaseline = (cell, edit) => {
   const found = stepIn(seen, at, at + remove.length, '')
   const context = found.before + found.after
   return (before + after).split('').every((it, i) => context[i] === it || context[i] === DELETED)
+}
+
+/**
+ * Whether an edit rewrites a passage that somebody else has rewritten too. The text then has both
+ * versions. A comparison also takes thousands of small edits for one rewrite.
+ * @type {(before: string, after: string, edit: TextEdit) => boolean}
+ */
+const repeatsPassage = (before, after, { steps }) => {
+  let [inserted, removed] = [0, 0]
+  for (const { insert, remove } of steps) {
+    inserted += insert.length
+    removed += remove.length
+  }
+  const removedByBoth = after.length - (before.length + inserted - removed)
+  const insertedByOthers = before.length - steps[0]?.length + removedByBoth
+  return Math.min(inserted, removedByBoth, insertedByOthers) > MAX_WORD
 }
 
 /**
@@ -87,8 +103,8 @@ const estimate = (text, { id, steps, base }) => {
 }
 
 /**
- * Returns a page's edit as it is committed, and whether its place is an estimate. An undo is never
- * estimated, because it could remove the characters of another user.
+ * Returns a page's edit as it is committed, and whether its author should check the result. An undo
+ * is never estimated, because it could remove the characters of another user.
  * @type {(edit: TextEdit, cell: Cell | undefined, isUndo: boolean) => [TextEdit, boolean?]}
  */
 export const fitText = ({ expects, base, unless, ...edit }, cell, isUndo) => {
@@ -98,7 +114,8 @@ export const fitText = ({ expects, base, unless, ...edit }, cell, isUndo) => {
   /** @param {TextStep[]} steps */
   const placed = (steps) => editOfCurrent(cell, { ...edit, steps })
   if (unless && fingerprint(text) === unless) return [placed([])]
-  if (!isUndo && hasBaseline(cell, edit)) return [stored]
+  const merged = isUndo ? undefined : textAfter(cell, edit)
+  if (merged && hasBaseline(cell, edit)) return [stored, repeatsPassage(text, merged.text, edit)]
   if (fingerprint(text) === expects) return [placed(edit.steps)]
   return isUndo ? [stored] : [placed(estimate(text, { ...edit, base })), true]
 }

@@ -2,6 +2,7 @@
 // comparing with the value that the author saw, and are then applied like concurrent changes.
 import { mergeText } from '../../addons/text/merge-text.js'
 import { META } from '../data/values.js'
+import { fitAddition, withLengthGuard } from './additions.js'
 import { compareParts } from './compare.js'
 import { describe } from './conflicts.js'
 import { Draft } from './draft.js'
@@ -10,6 +11,7 @@ import { isCounting } from './merge-writer.js'
 import { Editor, countEdit } from './operations.js'
 import { fitPadding } from './padding.js'
 import { setsText } from './text-edits.js'
+import { sparingUnseen } from './unseen-moves.js'
 
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Scope } from '../data/scope.js' */
@@ -19,16 +21,18 @@ import { setsText } from './text-edits.js'
 const ROOT = 'value'
 
 /**
- * Turns the `set` of a counter or text into an edit that keeps what others have done to it.
+ * Turns a `set` into an edit that keeps what others have done to its value.
  * @type {(edit: Edit, seen: Draft, current: Draft) => Edit}
  */
 const rebase = (edit, seen, current) => {
   const cell = edit.op === 'set' && seen.find(edit.path)
   if (!cell) return edit
   if (isCounting(edit, cell)) return countEdit(edit.path, cell.value, edit.value)
-  const text = current.find(edit.path)?.value
+  const now = current.find(edit.path)
+  if (!setsText(edit, cell)) return sparingUnseen(withLengthGuard(edit, cell), now, new Set())
+  const text = now?.value
   // Two users who correct the same typo want one correction.
-  if (!setsText(edit, cell) || typeof text !== 'string' || text === edit.value) return edit
+  if (typeof text !== 'string' || text === edit.value) return edit
   return { ...edit, value: mergeText(cell.value ?? '', edit.value, text).text }
 }
 
@@ -49,17 +53,14 @@ export const mergeValues = ({ from, to, current, isDeleted }, scope) => {
 
   const editor = new Editor(merged)
   for (const edit of editsTo(current)) editor.apply(edit)
-  /** @param {Edit} edit */
-  const apply = (edit) =>
-    fitPadding(rebase(edit, seen, merged), merged)
-      .map((fitted) => editor.apply(fitted))
-      .at(-1)
-  const dropped = editsTo(to).flatMap((edit) => {
-    const outcome = isDeleted ? 'removed' : apply(edit)
-    const { path, value } = describe(edit)
+  const dropped = editsTo(to).flatMap((given) => {
+    const { counts, edit, colliding } = fitAddition(rebase(given, seen, merged), merged, false)
+    const fitted = isDeleted ? [] : [...counts, ...fitPadding(edit, merged)]
+    const outcome = fitted.map((it) => editor.apply(it)).at(-1) ?? 'removed'
+    const { path, value } = describe(given.op === 'add' && !isDeleted ? colliding : given)
     // Nothing is lost if the target of a removal or a move is gone.
     const isLost = outcome === 'removed' ? value !== undefined : outcome !== 'applied'
-    return isLost ? { path: path.slice(1), value } : []
+    return isLost && given.op !== 'keys' ? { path: path.slice(1), value } : []
   })
   return { value: merged.root(ROOT).value, dropped }
 }

@@ -13,7 +13,8 @@ import { CHANGE, asTypeError } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
 import { enter, toShared } from '../data/scope.js'
-import { isPlain, map, own } from '../data/values.js'
+import { META, isPlain, map, own } from '../data/values.js'
+import { rulesBeyond, withRules } from '../merge/added-rules.js'
 import { Draft } from '../merge/draft.js'
 import { fingerprint } from '../merge/identity.js'
 import { shorten } from '../merge/long-values.js'
@@ -177,7 +178,9 @@ const judgeMethod = (node, model, converter, name, run) => {
       const json = toShared(converter.toJson(doc), model.parts[0].scope)
       return run(thisFor(node, converter, { doc: json }))
     })
-  const [stored, repair] = repairRoot(model, node.getProvisionalState())
+  const current = node.getProvisionalState()
+  const rules = rulesBeyond(model.merge, current[META].merge.rules)
+  const [stored, repair] = repairRoot(model, withRules(current, rules))
   const state = withDefaults(stored, model.defaults)
   const result = run(thisFor(node, converter, state))
   // The node reports an Error and a Promise itself.
@@ -197,6 +200,7 @@ const judgeMethod = (node, model, converter, name, run) => {
     label: name,
     method: name,
     edits: [...repair, ...first, ...joinRuns(edits)],
+    ...(rules && { rules }),
   }
 }
 

@@ -4,6 +4,7 @@ import { withoutCopy } from '../../common/listeners.js'
 import { CHANGE, UNDO, hasEdits, jsonBytes } from '../data/change.js'
 import { foldUndos } from '../merge/fold-undos.js'
 import { undoOf } from '../merge/merge-state.js'
+import { splitUndo } from '../merge/split-undo.js'
 import { textEditsIn } from '../merge/text-edits.js'
 import { TextUndo } from '../merge/text-undo.js'
 import { withoutNeighbors } from '../merge/undo-places.js'
@@ -53,6 +54,12 @@ const createInverter = (committed) => {
       // The names of further neighbors must not make an undo too large.
       const isLarge = change.label === UNDO && jsonBytes(change) > maxBytes / 2
       return [{ ...change, ...ids, ...(isLarge && { edits: withoutNeighbors(change.edits) }) }]
+    },
+    split([, [undo]], state, maxBytes) {
+      const edits = /** @type {any[]} */ (withoutNeighbors(undo.edits))
+      if (jsonBytes(edits) <= maxBytes * 0.7) return []
+      const groups = splitUndo(edits, state, maxBytes / 2)
+      return groups.map((edits) => ['dispatch', [{ ...undo, edits }]])
     },
     needsFold: ([, [undo]]) => textEditsIn(undo.edits).length > 0,
     fold(inverses, state, maxBytes) {

@@ -3,8 +3,9 @@
 import { fail } from '../../common/errors.js'
 import { hostOf } from '../../common/host-of.js'
 import { checkFunction, isMissing } from '../../common/options.js'
-import { CHANGE, asTypeError } from '../data/change.js'
+import { CHANGE, asTypeError, hasEdits } from '../data/change.js'
 import { IMPORT, META, decode, isPlain, map, pick, setIn } from '../data/values.js'
+import { rulesToAdd, withRules } from '../merge/added-rules.js'
 import { judgeEdits } from '../merge/merge-judge.js'
 import { applyEdits } from '../merge/merge-state.js'
 import { applyChange, checkChange } from '../patches/patch-change.js'
@@ -78,6 +79,17 @@ const judgeLoad = ({ parts, root }, action, state) => {
 }
 
 /**
+ * Marks a change that release 0.5.0 would reduce to another state. The core looks for this first key
+ * (src/store/release.rs), and makes the pages of that release outdated.
+ * @param {any} action
+ */
+const withFormat = (action) =>
+  hasEdits(action) &&
+  (action.rules || action.edits.some((/** @type {Edit} */ it) => it.op === 'keys'))
+    ? { [META]: 2, ...action }
+    : action
+
+/**
  * Returns `dispatch` and the app's own methods, with their checks.
  * @param {Model} model
  * @param {Pick<SharingOptions<Slices>, 'validate' | 'allowImport' | 'methods'> & {
@@ -132,10 +144,15 @@ export const createJudge = (model, options) => {
     checkConverted(action, hasMigrate)
     const validates = validation && !node.optimistic
     const current = validates ? node.getProvisionalState() : provisionalOf(node)
-    const [state, repair] = repairRoot(model, current)
+    const isServer = () => !node.optimistic && node.status().access === 'judge'
+    const rules = action.isLoad
+      ? undefined
+      : rulesToAdd(current, model.merge, action.rules, isServer)
+    const [state, repair] = repairRoot(model, withRules(current, rules))
     const judged = action.isLoad
       ? judgeLoad(model, action, state)
       : judgeMerge(node, model.guard?.admit(action) ?? action, state, repair)
+    if (judged && rules) judged.change.rules = rules
     if (judged) model.guard?.check(state, judged.after)
     if (!judged || node.optimistic) return judged?.change
 
@@ -191,7 +208,7 @@ export const createJudge = (model, options) => {
   const toMethod = (judge) =>
     /** @this {Judge} */
     function (...args) {
-      return missingRule(this, enforced()) ?? judge(this, ...args)
+      return missingRule(this, enforced()) ?? withFormat(judge(this, ...args))
     }
   /** @type {(method: Callback, name: string) => Callback} */
   const checked = (method, name) => {

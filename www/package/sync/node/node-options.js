@@ -15,7 +15,7 @@ import { Converter } from '../data/converter.js'
 import { readParts, writeParts } from '../data/parts.js'
 import { toStorable } from '../data/scope.js'
 import { IMPORT, META, clone, decode, getIn, isEmpty, pick, setIn } from '../data/values.js'
-import { canonical } from '../merge/identity.js'
+import { appNameOf, changedRule, withRules } from '../merge/added-rules.js'
 import { adopt, applyEdits, withBases, withOrigins } from '../merge/merge-state.js'
 import { applyChange } from '../patches/patch-change.js'
 import { createJudge } from './judge.js'
@@ -46,6 +46,8 @@ import { EFFECT, UNDECLARED, namesOf, toMarks } from './marks.js'
  * @property {(state: Slices, action: Action, encoded: Action) => Action[]} [missed] The value of
  *   `missed` after an action.
  * @property {(action: Action) => Action} encode Prepares an action for JSON.
+ * @property {(action: Action, before: Slices, after: Slices) => Action} [conceal] Removes from a store's
+ *   action what must not leave its page.
  * @property {typeof import('./old-patches.js').convertChange} [convertChange] Only a store has it,
  *   because documents have never written patches.
  * @property {import('../data/defaults.js').Defaults} [defaults] A document's defaults, which the
@@ -81,7 +83,7 @@ export const isChange = (action) => action?.type === CHANGE
  * @type {(state: Slices, change: any) => Slices}
  */
 export const reduceChange = (state, change) => {
-  if (change.edits) return applyEdits(state, change.edits)
+  if (change.edits) return applyEdits(withRules(state, change.rules), change.edits)
   /** @type {{ unused?: string[], merge?: object }} */
   const { unused = [], merge } = state[META] ?? {}
   const loaded = unused.filter((name) => Object.hasOwn(change.changes, name))
@@ -288,8 +290,11 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
           if (`${stored}` !== `${mine}`)
             throw new Error(`the ${what} changed from [${stored}] to [${mine}]: raise \`version\``)
         }
-        if (canonical(merge?.rules) !== canonical(model.merge))
-          throw new Error('the option `merge` has changed: raise `version`')
+        const changed = changedRule(merge?.rules, model.merge)
+        if (changed !== undefined || !merge !== !model.merge) {
+          const where = changed ? ` at \`${appNameOf(changed, Boolean(root))}\`` : ''
+          throw new Error(`the option \`merge\` has changed${where}: raise \`version\``)
+        }
       },
     },
   }

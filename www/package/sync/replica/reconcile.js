@@ -17,7 +17,7 @@ import {
   scanLists,
   scanObjects,
 } from '../../common/difference.js'
-import { enter, enterItem, idOf, isEqual, isLocal, sharedKeys } from '../data/scope.js'
+import { enter, enterItem, idOf, isLocal, sharedKeys } from '../data/scope.js'
 import { clone, isContainer, isPlain, isSameKind, isSameList, own } from '../data/values.js'
 
 /** @import { Scope } from '../data/scope.js' */
@@ -30,12 +30,13 @@ import { clone, isContainer, isPlain, isSameKind, isSameList, own } from '../dat
  *   Without `copies`, every part is compared.
  * @property {number} rechecks How many more values are compared despite a cached result, in case a
  *   reducer has mutated them.
- * @property {boolean} isOrdered Whether the order of keys counts. A field that was cleared and set
- *   again moves only in the node.
+ * @property {boolean} [ignoresOrder] Another order of keys is no difference. After an action that has
+ *   cleared a field and set it again, that field has moved only in the node.
  * @property {boolean} freezes Whether the store's objects are frozen, as Redux Toolkit's are.
  *   Otherwise they stay writable.
  * @property {() => Map<unknown, unknown> | undefined} [counterparts] The store's item for each of
  *   the node's items without an id, if that is known.
+ * @property {() => Map<unknown, unknown>} [departed] The result of `departedItems`.
  */
 
 /**
@@ -57,11 +58,56 @@ const withLocalOf = (scope, cached, next) => {
   return fits ? cached : Object.fromEntries([...kept, ...missing])
 }
 
+/** @type {(value: unknown, scope: Scope) => unknown} */
+const recordId = (value, scope) =>
+  isPlain(value) ? keyOf(value, scope.parent ?? scope) : undefined
+
+/**
+ * The store's version of a record that has come from another list.
+ * @type {(next: unknown, scope: Scope, pass: Pass) => unknown}
+ */
+const movedHere = (next, scope, pass) => {
+  const id = scope.local.length > 0 ? recordId(next, scope) : undefined
+  return id === undefined ? undefined : pass.departed?.().get(id)
+}
+
+/**
+ * The store's records that the node no longer has in the same place, by id.
+ * @type {(shown: any, next: any, scope: Scope, pass: Pass, found?: Map<unknown, unknown>) => Map<unknown, unknown>}
+ */
+export const departedItems = (shown, next, scope, pass, found = new Map()) => {
+  if (!isContainer(shown) || scope.local.length === 0) return found
+  if (!isSameKind(shown, next)) next = undefined
+  if (shown === next || shown === pass.cache.get(next)) return found
+  const id = recordId(shown, scope)
+  if (id !== undefined && id !== recordId(next, scope)) found.set(id, shown)
+  if (Array.isArray(shown)) {
+    /** @type {any[]} */
+    const items = next ?? []
+    const known = []
+    for (const item of items) known.push(pass.cache.get(item) ?? item)
+    const { removed, added } = scanLists(shown, known)
+    const successors = new Map(
+      [...added.keys()].map((i) => [keyOf(items[i], scope) ?? i, items[i]]),
+    )
+    for (const [i, item] of removed) {
+      const successor = successors.get(keyOf(item, scope) ?? i)
+      departedItems(item, successor, enterItem(scope, item, i), pass, found)
+    }
+  } else {
+    for (const key of sharedKeys(shown, scope))
+      departedItems(shown[key], own(next, key), enter(scope, key), pass, found)
+  }
+  return found
+}
+
 /** @type {(shown: any, next: any, scope: Scope, pass: Pass, previous?: any) => any} */
 export const reconcile = (shown, next, scope, pass, previous) => {
   if (shown === next || !isContainer(next)) return next
   const cached = pass.cache.get(next)
-  const old = isSameKind(next, shown) ? shown : withLocalOf(scope, cached, next)
+  const old = isSameKind(next, shown)
+    ? shown
+    : withLocalOf(scope, movedHere(next, scope, pass) ?? cached, next)
   if (cached && cached === old && (pass.rechecks <= 0 || Object.isFrozen(next))) return cached
   if (!old && isShareable(next, scope, pass)) return next
   if (!isSameKind(next, previous)) previous = undefined
@@ -173,9 +219,10 @@ const reconcileLarge = (old, next, scope, pass, previous) => {
     rememberKeys(copy, keys)
     pass.copies?.set(next, copy)
   }
-  const hasSameOrder = () => keysOf(old) === keys || isEqual(sharedKeys(old, scope), keys)
+  const hasSameOrder = () =>
+    isSameList(keysOf(old), keys) || isSameList(sharedKeys(old, scope), keys)
   const isOld = values.every(([key, value]) => value === own(old, key))
-  return isOld && (!pass.isOrdered || hasSameOrder()) ? old : patchObject(old, values, keys)
+  return isOld && (pass.ignoresOrder || hasSameOrder()) ? old : patchObject(old, values, keys)
 }
 
 /**
@@ -209,14 +256,9 @@ const reconcileObject = (old, next, scope, pass, previous) => {
   })
   if (pass.copies && !pass.freezes && mayPatch(keys, scope))
     pass.copies.set(next, Object.fromEntries(keys.map((key, i) => [key, values[i]])))
-  if (old && isOld) {
-    const oldKeys = sharedKeys(old, scope)
-    if (
-      oldKeys.length === keys.length &&
-      (!pass.isOrdered || oldKeys.every((key, i) => key === keys[i]))
-    )
-      return old
-  }
+  const oldKeys = old && isOld && sharedKeys(old, scope)
+  if (oldKeys && (pass.ignoresOrder ? oldKeys.length === keys.length : isSameList(oldKeys, keys)))
+    return old
   if (isNext) return next
   return Object.fromEntries([
     ...keys.map((key, i) => [key, values[i]]),
@@ -226,14 +268,17 @@ const reconcileObject = (old, next, scope, pass, previous) => {
 
 /**
  * The local properties for the result. They keep the store's values, and an object that is new in
- * this page gets the defaults of `local`.
+ * this page gets the defaults of `local`. After `**`, only a record with an id gets them, because the
+ * same pattern also matches objects such as a style, or records by id.
  * @type {(old: object | undefined, next: object, scope: Scope) => [string, unknown][]}
  */
 const localEntries = (old, next, scope) => {
   if (scope.local.length === 0) return []
   if (old) return Object.entries(old).filter(([key]) => isLocal(scope, key))
-  return scope.local.flatMap(({ path: [key, ...deeper], value }) => {
-    const first = deeper.length === 0 ? (own(next, key) ?? value) : undefined
+  return scope.local.flatMap(({ path: [step, ...deeper], value, isDeep }) => {
+    const key = `${step}`
+    const byDefault = isDeep && recordId(next, scope) === undefined ? undefined : value
+    const first = deeper.length === 0 ? (own(next, key) ?? byDefault) : undefined
     return first === undefined ? [] : [[key, clone(first)]]
   })
 }

@@ -15,8 +15,9 @@ import { Converter } from '../data/converter.js'
 import { getIn, isContainer } from '../data/values.js'
 import { decodeAction, nodeOptions } from '../node/node-options.js'
 import { changeMigrator } from './load-migration.js'
-import { reconcile } from './reconcile.js'
+import { departedItems, reconcile } from './reconcile.js'
 import { Reports } from './reports.js'
+import { RuleWatch } from './rule-watch.js'
 import { Scheduler } from './scheduler.js'
 import { Sender } from './sender.js'
 import { TextAccess } from './text-access.js'
@@ -111,6 +112,7 @@ export class Replica {
     this.converter = new Converter(model.parts)
     this.sender = new Sender(this)
     this.reports = new Reports(this)
+    this.rules = new RuleWatch(this)
   }
 
   get hasState() {
@@ -296,13 +298,16 @@ export class Replica {
     this.#compared[name] = { previous: wanted, cache, copies }
     /** @type {Map<unknown, unknown> | undefined} */
     let counterparts
+    /** @type {Map<unknown, unknown> | undefined} */
+    let departed
+    /** @type {Pass} */
     const pass = {
       cache,
       copies,
       rechecks: 0,
-      isOrdered: this.commits.length > 0,
       freezes: isContainer(shown) && Object.isFrozen(shown),
       counterparts: () => (counterparts ??= state && writer.counterparts(state, part)),
+      departed: () => (departed ??= departedItems(shown, wanted, scope, pass)),
     }
     return reconcile(shown, wanted, scope, pass, previous)
   }
@@ -312,6 +317,7 @@ export class Replica {
     const { layout, queue } = this
     queue.flush()
     this.#scheduler?.reset()
+    this.rules.update()
     // The node does not have the queue's work yet, so an update would briefly remove it.
     if (this.closed || layout.isPaused?.() || !queue.isEmpty) return
     const shown = this.converter.toJson(layout.read())

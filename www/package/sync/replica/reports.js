@@ -49,7 +49,7 @@ export class Reports {
       this.#reject(
         { ...change, dropped: undefined },
         'TEXT_CONFLICT',
-        `the edit of ${this.#listOf(estimated)} was saved, but its place is an estimate, because the version of the text that it was made in is unknown: ask the user to check it`,
+        `the edit of ${this.#listOf(estimated)} was saved, but its place is an estimate, because others have changed too much of that text meanwhile: ask the user to check it`,
       )
     if (dropped) this.dropped(change, this.#replica.sender.recover(change))
   }
@@ -73,7 +73,7 @@ export class Reports {
     this.#reject(
       { ...change, dropped },
       'SYNC_CONFLICT',
-      `the change to ${this.#listOf(dropped)} no longer fits the shared data, and was dropped: \`dropped\` has the values`,
+      `the change to ${this.#listOf(dropped)} no longer fits the shared data, and was dropped: \`dropped\` has the values, or only the path of a move or a removal`,
     )
   }
 }

@@ -89,7 +89,8 @@ export class Sender {
     // A character has up to three bytes.
     /** @type {Fits} */
     const fits = (edits) => JSON.stringify(edits).length <= this.#replica.maxBytes / 3
-    const all = { ...edits[0], after, between, forms, input }
+    const resets = edits.flatMap(({ resets }) => resets ?? [])
+    const all = { ...edits[0], after, between, forms, input, resets }
     const sending = this.write(all, edits.length > 1 ? fits : undefined)
     for (const { onSettled } of forms)
       sending?.then(
@@ -120,8 +121,10 @@ export class Sender {
     const context = this.#replica.writeContext()
     let written
     try {
+      this.#replica.rules.requireCurrent()
       written = this.writer.write(parts, edit, {
         ...context,
+        addedRules: this.#replica.rules.added,
         unwritten: unwritten.map(({ name }) => name),
         isGesture: this.#gesture !== undefined,
         fits,

@@ -45,7 +45,7 @@ export class SharedSlices {
     return reconcile(shown, next, scope, {
       cache: (this.#cache[name] ??= new WeakMap()),
       rechecks: RECHECKS,
-      isOrdered: this.#replica.commits.length > 0,
+      ignoresOrder: this.#replica.commits.length === 0,
       freezes: isContainer(initial) && Object.isFrozen(initial),
     })
   }
@@ -56,7 +56,7 @@ export class SharedSlices {
    */
   share(before, after, action) {
     const [replica, model] = [this.#replica, this.#model]
-    const encoded = model.encode(action)
+    const encoded = model.encode(model.conceal?.(action, before, after) ?? action)
     const run = () => {
       if (!replica.closed)
         this.first.send(model.keys.filter((key) => !Object.is(before[key], after[key])))

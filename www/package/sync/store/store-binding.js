@@ -5,6 +5,7 @@ import { invalid } from '../../common/options.js'
 import { warnOnce } from '../../common/warn-once.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
+import { isReset, resetError } from '../data/store-reset.js'
 import { isContainer } from '../data/values.js'
 import { leaveRooms } from '../replica/device-record.js'
 import { StoreConnection } from './store-connection.js'
@@ -48,10 +49,7 @@ export const bindStore = (conflux, { autoConnect = true, ...options }, split, st
    */
   const nodes = new Set()
   const checksEdits = isDevelopment()
-  /**
-   * The shared parts before any action, in development.
-   * @type {Slices | undefined}
-   */
+  /** @type {Slices | undefined} The shared parts before any action, in development. */
   let defaults
 
   /**
@@ -91,6 +89,23 @@ export const bindStore = (conflux, { autoConnect = true, ...options }, split, st
     share(before, after, label, action) {
       binding.connection.share(before, after, label, action)
       if (checksEdits && !binding.connection.replica.closed) checkEdit(before, after, label)
+    },
+    /**
+     * Disconnects if an action has reset the store, and returns whether it has.
+     * @param {Parameters<typeof isReset>[0]} states
+     * @param {Action} action
+     * @param {(key: string) => boolean} isWritten
+     */
+    handleReset(states, action, isWritten) {
+      const { model, replica } = binding.connection
+      const paths = model.parts.map(({ path }) => path)
+      if (replica.closed || !isReset(states, paths, isWritten)) return false
+      binding.connection.close()
+      adapter.rejected(
+        action,
+        resetError('Name a logout in `logout`, and call `connect()` after a login'),
+      )
+      return true
     },
     /** Disconnects, and hides what the browser has stored of this store's rooms. */
     logout() {

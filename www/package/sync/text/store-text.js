@@ -8,11 +8,13 @@ import { followNode, internalsOf, isShared, nodeOf, subscribeTo } from '../../co
 import { carryOver } from '../../addons/text/align.js'
 import { runsFrom } from '../../addons/text/ranges.js'
 import { withHistory } from '../../addons/text/spans.js'
-import { findText, parsePath, withValue } from '../data/app-path.js'
+import { checkedPath, findText, withValue } from '../data/app-path.js'
+import { DEEP, STORED_DEEP, parsePath, spellPath } from '../data/paths.js'
 
 /** @import { Id } from '../data/scope.js' */
 /** @import { Path } from '../merge/identity.js' */
-/** @import { Found, Step } from '../data/app-path.js' */
+/** @import { Found } from '../data/app-path.js' */
+/** @import { Step } from '../data/paths.js' */
 /** @import { Snapshot, TextSource } from '../../addons/text/text-field.js' */
 
 /** The baseline of a text whose history the page does not have, as before the engine has loaded. */
@@ -21,10 +23,21 @@ const UNKNOWN = { revision: -1, seen: [] }
 /** @param {Found | undefined} found */
 const textOf = (found) => (typeof found?.value === 'string' ? found.value : '')
 
+/**
+ * Whether a rule's path matches a field's, in which `*` may be any id.
+ * @type {(path: Step[], ids: Id[]) => boolean}
+ */
+const fits = (path, ids) => {
+  if (path.length === 0 || ids.length === 0) return path.length === ids.length
+  const [[step, ...rest], [id, ...inner]] = [path, ids]
+  if (step === DEEP) return fits(rest, ids) || fits(path, inner)
+  return (id === '*' || (step ?? `${id}`) === `${id}`) && fits(rest, inner)
+}
+
 /** @implements {TextSource} */
 export class StoreText {
   #store
-  #path
+  /** @type {Step[]} */ #path
   #set
   /** @type {(() => void) | undefined} */
   #onChange
@@ -40,14 +53,14 @@ export class StoreText {
    * @param {(text: string) => void} [set]
    */
   constructor(store, path, set) {
-    this.#path = parsePath(path)
+    this.#path = checkedPath('bindText', path, 1)
     if (typeof store?.getState !== 'function' || typeof store.subscribe !== 'function')
       throw badArgument('bindText', 'a document or a store', store)
     if (typeof (set ?? (isShared(store) ? store.set : store.setState)) !== 'function')
       throw badArgument('bindText', 'a function that stores the new text', set)
     this.#store = store
     this.#set = set
-    this.#requireRule(this.#path.map((step) => step ?? '*'))
+    if (!this.#path.includes(DEEP)) this.#requireRule(spellPath(this.#path))
   }
 
   /**
@@ -57,23 +70,29 @@ export class StoreText {
    */
   #requireRule(ids) {
     const options = internalsOf(this.#store)?.options
-    const { merge = {}, local = [] } = options ?? { merge: this.#engine?.rules }
-    /** @param {{ path: string[] }} pattern */
-    const covers = ({ path }) =>
-      path.length <= ids.length &&
-      path.every((key, i) => key === '*' || ids[i] === '*' || key === `${ids[i]}`)
+    const { local = [] } = options ?? {}
+    /** @param {string} name */
+    const isAround = (name) => ids.some((_, i) => fits(parsePath(name), ids.slice(0, i + 1)))
     const isSent = options
-      ? !(Array.isArray(local) ? local : Object.keys(local)).some((it) =>
-          covers({ path: it.split('.') }),
-        )
+      ? !(Array.isArray(local) ? local : Object.keys(local)).some(isAround)
       : this.#engine?.isSynced(ids)
-    const hasRule = patternsOf(merge).some(
-      (rule) => rule.value?.kind === 'text' && rule.path.length === ids.length && covers(rule),
+    const [rules, deep] = this.#rules
+    const hasRule = Object.keys(rules).some(
+      (name) => rules[name]?.kind === 'text' && fits(parsePath(name, deep), ids),
     )
     if (isSent && !hasRule)
       throw invalid(
-        `a field is bound to \`${ids.join('.')}\`, which needs the rule \`{ kind: 'text' }\` in \`merge\`: add it with a \`*\` for each id, and raise \`version\``,
+        `a field is bound to \`${ids.join('.')}\`, which needs the rule \`{ kind: 'text' }\` in \`merge\`: add it with a \`*\` for each id, or \`**\` for any depth`,
       )
+  }
+
+  /**
+   * The rules of `merge`, and how they spell `**`.
+   * @returns {[Record<string, any>, string?]}
+   */
+  get #rules() {
+    const options = internalsOf(this.#store)?.options
+    return options ? [Object(options.merge)] : [Object(this.#engine?.rules), STORED_DEEP]
   }
 
   /** Zustand has `node` and `undo` under `conflux`. */
@@ -100,7 +119,7 @@ export class StoreText {
   get isReadOnly() {
     const engine = this.#engine
     if (!engine || progressOf(this.#node).access !== 'read') return false
-    return engine.isSynced(this.#locate()?.ids ?? this.#path.map((step) => step ?? '*'))
+    return engine.isSynced(this.#locate()?.ids ?? spellPath(this.#path))
   }
 
   group() {
@@ -135,8 +154,7 @@ export class StoreText {
 
   /** @type {(state: unknown, path: Step[]) => Found | undefined} */
   #find(state, path) {
-    const rules = (internalsOf(this.#store)?.options ?? { merge: this.#engine?.rules }).merge
-    return findText(state, path, scopeAt([], [], patternsOf(Object(rules))), this.#last.found)
+    return findText(state, path, scopeAt([], [], patternsOf(...this.#rules)), this.#last.found)
   }
 
   #locate() {
@@ -205,7 +223,7 @@ export class StoreText {
     const isLoading = isShared(this.#store) && !this.#store.status().hasState
     if (isProduction() || isLoading || this.#last.stored || this.#last.hasWarned) return undefined
     this.#last.hasWarned = true
-    const path = this.#path.map((step) => step ?? '*').join('.')
+    const path = spellPath(this.#path).join('.')
     console.warn(
       `conflux: a field refuses input, because \`${path}\` leads to no text. Name list items by their ids, or pass a storing function that creates the item`,
       ...causes,

@@ -1,8 +1,8 @@
 // One object or list of a document, with an identity that outlasts its immutable versions.
-import { isContainer, map } from '../../sync/data/values.js'
-import { placeOf } from '../../sync/data/item-identity.js'
+import { isContainer, map } from './values.js'
+import { placeOf } from './item-identity.js'
 
-/** @import { Place } from '../../sync/data/item-identity.js' */
+/** @import { Place } from './item-identity.js' */
 
 /** Stands for the set of an object's keys, where a key is tracked or has changed. */
 export const KEYS = /* @__PURE__ */ Symbol()
@@ -21,6 +21,8 @@ export class Branch {
    * @type {Set<any> | undefined}
    */
   #changed
+  /** A key was deleted since `#data` was built, so the keys may have another order. */
+  #hasLostKey = false
   /** The place of a root: the document, or a branch where it was removed. */
   ownPlace = /** @type {Place | undefined} */ (undefined)
   /** @type {Branch | undefined} */ parent
@@ -58,8 +60,9 @@ export class Branch {
 
   /** The current version. It is built when it is read, so that a write does not copy its list. */
   get data() {
-    if (this.#changed) this.#data = this.#build([...this.#changed])
+    const changed = this.#changed
     this.#changed = undefined
+    if (changed) this.#data = this.#build([...changed])
     return this.#data
   }
 
@@ -140,12 +143,15 @@ export class Branch {
   /** @param {any[]} keys */
   markChanged(keys) {
     for (const key of keys) (this.#changed ??= new Set()).add(key)
+    this.#hasLostKey ||= !this.isList && keys.some((key) => !(key in this.parts))
     this.parent?.markChanged([this.key])
   }
 
   /** @param {any[]} keys */
   #build(keys) {
-    const [data, parts] = [this.#data, this.parts]
+    const [data, parts, hasLostKey] = [this.#data, this.parts, this.#hasLostKey]
+    this.#hasLostKey = false
+    if (hasLostKey) return map(parts, dataOf)
     const isSame = keys.every(
       (key) => Object.is(dataOf(parts[key]), data[key]) && key in parts === key in data,
     )
