@@ -604,3 +604,18 @@ describe('bad input', () => {
     assert.match(bob.messages[1], /`todo.a.steps` by its index: give the items ids/)
   })
 })
+
+it('two forms that save every key at one place keep their words apart', async (t) => {
+  const { ann, bob, sync, opened } = await openBoard(t)
+  const typed = [', hello world', '; good morning']
+  for (let length = 1; length <= typed[1].length; length++) {
+    for (const [i, page] of [ann, bob].entries()) {
+      const note = opened.note + typed[i].slice(0, length)
+      saveChanges(page, PATH, { from: opened, to: { ...opened, note } })
+    }
+    await ann.settled()
+    await sync()
+  }
+  const orders = [typed, typed.toReversed()].map((both) => opened.note + both.join(''))
+  assert.ok(orders.includes(shown(ann).note), shown(ann).note)
+})

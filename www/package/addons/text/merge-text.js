@@ -10,7 +10,7 @@ import { rangesBetween } from './ranges.js'
  * of a replaced word in its replacement, and another edit of that word would then delete them.
  * @type {(from: string, to: string) => Run[]}
  */
-const runsBetween = (from, to) => {
+export const runsBetween = (from, to) => {
   /** @type {Run[]} */
   const runs = []
   let position = 0

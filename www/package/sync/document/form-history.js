@@ -28,6 +28,8 @@ export class FormHistory {
    * @type {Found | undefined}
    */
   found
+  /** @type {import('../merge/three-way.js').MergedTexts} */
+  texts = new Map()
 
   /**
    * @param {Step[]} path

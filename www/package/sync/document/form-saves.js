@@ -137,7 +137,11 @@ export class FormSaves {
     const scope = ids.reduce(enter, this.#scope)
     const to = completed(form.to, from, scope)
     if (isSame(from, to)) return {}
-    const { value, dropped, isDeleted } = mergeForm({ from, to }, found, scope)
+    const { value, dropped, isDeleted } = mergeForm(
+      { from, to, texts: history.texts },
+      found,
+      scope,
+    )
     this.#connection.reportDropped(ids.map(String), dropped)
     if (!found || isDeleted) return {}
 

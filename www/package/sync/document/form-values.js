@@ -11,6 +11,7 @@ import { isSame } from '../data/same.js'
 /** @import { Found } from '../data/app-path.js' */
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Scope } from '../data/scope.js' */
+/** @import { MergedTexts } from '../merge/three-way.js' */
 /** @import { DocumentConnection } from './document-connection.js' */
 
 /**
@@ -72,7 +73,7 @@ const withLocalChanges = (merged, from, to, scope) => {
 
 /**
  * The document's next value, which keeps the objects that do not change. Throws `NOT_JSON`.
- * @param {{ from: unknown, to: unknown }} form
+ * @param {{ from: unknown, to: unknown, texts?: MergedTexts }} form
  * @param {{ value: unknown } | undefined} found Absent if the value's item has been deleted.
  * @param {Scope} scope
  * @returns {{ value: unknown, dropped: Dropped[], isDeleted: boolean }}
@@ -83,7 +84,7 @@ export const mergeForm = (form, found, scope) => {
   const [from, to, current] = json.map((it) => (it === undefined ? it : toShared(it, scope)))
   // An empty `from`, such as `''`, stands for a value that has never existed.
   const isDeleted = !found || (current === undefined && Boolean(from))
-  const merged = mergeValues({ from, to, current, isDeleted }, scope)
+  const merged = mergeValues({ from, to, current, isDeleted, texts: form.texts }, scope)
   const freezes = isContainer(json[2]) && Object.isFrozen(json[2])
   const pass = { cache: new WeakMap(), rechecks: 0, freezes }
   const kept = reconcile(json[2], merged.value, scope, pass)
