@@ -103,7 +103,7 @@ export const injectDocument = (create) => {
   // Outside the zone, a message or heartbeat that changes no signal runs no change detection.
   const current = computed(() =>
     zone.runOutsideAngular(() => {
-      const { shared, retain } = ownDocument(create, 'injectDocument')
+      const { shared, retain } = ownDocument(create, 'injectDocument', false)
       untracked(() => {
         release?.()
         release = retain()

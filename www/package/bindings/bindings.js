@@ -125,11 +125,12 @@ const pending = {
 /**
  * Creates a document without opening it, because a render may be discarded. `retain` opens it, and
  * returns a function that releases it. A history belongs to whoever opened it, and stays open.
- * @type {<T>(create: () => T, caller?: string) => { shared: T, retain: () => () => void }}
+ * With `maySuspend`, `ready()` opens it too, because the component may wait for that before it mounts.
+ * @type {<T>(create: () => T, caller?: string, maySuspend?: boolean) => { shared: T, retain: () => () => void }}
  */
-export const ownDocument = (create, caller = 'useDocument') => {
+export const ownDocument = (create, caller = 'useDocument', maySuspend = true) => {
   const shared = create()
-  const retain = isHistory(shared) ? () => () => {} : internalsOf(shared)?.own()
+  const retain = isHistory(shared) ? () => () => {} : internalsOf(shared)?.own(maySuspend)
   if (!retain) throw badArgument(caller, 'a function that returns createShared(…)', shared)
   return { shared, retain }
 }

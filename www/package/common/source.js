@@ -14,7 +14,8 @@
  * }} document The document, which all its handles share.
  * @property {{ state: object, status: SharedStatus }} first What a server renders.
  * @property {{ view?: unknown }} [rendered] The first view of `withFirstView`.
- * @property {() => () => () => unknown} own Keeps a new handle from opening its document by itself.
+ * @property {(maySuspend: boolean) => () => () => unknown} own Keeps a new handle from opening its
+ *   document by itself.
  *   Returns a function that opens the document, and that in turn returns a function that releases
  *   it.
  */

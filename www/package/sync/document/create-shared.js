@@ -101,7 +101,7 @@ export const createHandle = (options, loadEngine, checkRules) => {
   const attachments = new Set()
   /** @type {(() => Promise<void>) | undefined} */
   let release
-  let opensItself = !isOnServer
+  let [opensItself, opensWhenAwaited] = [!isOnServer, false]
   const open = () => void (opensItself && (release ??= document.retain(handle)))
   queueMicrotask(open)
 
@@ -110,8 +110,9 @@ export const createHandle = (options, loadEngine, checkRules) => {
     options,
     document,
     first: { state: options.initial ?? {}, status: FIRST_STATUS },
-    own() {
+    own(maySuspend) {
       opensItself = false
+      opensWhenAwaited = maySuspend
       return () => (isOnServer ? async () => {} : document.retain(handle))
     },
   }
@@ -193,7 +194,7 @@ export const createHandle = (options, loadEngine, checkRules) => {
     },
     loaded,
     ready: () =>
-      isOnServer ? Promise.reject(onServer()) : readiness(document, handle, !opensItself),
+      isOnServer ? Promise.reject(onServer()) : readiness(document, handle, opensWhenAwaited),
     async close() {
       handle.isClosed = true
       for (const attachment of attachments) attachment.detach()
