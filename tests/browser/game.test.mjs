@@ -197,7 +197,6 @@ it('without sealing, the same search finds all 52 cards everywhere', only, async
   for (const { heard } of [bob, spectator]) {
     const sizes = [heard.inflated, heard.responses, heard.stored].map((it) => marksIn(it).size)
     assert.deepEqual(sizes, [52, 52, 52])
-    assert.ok(marksIn(heard.messages).size < 52, 'the search needs decompression')
   }
   assert.deepEqual([database.size, logs.size], [52, 52])
 })

@@ -219,7 +219,7 @@ for (const [name, recipe] of Object.entries(RECIPES)) {
     // A recipe without a handler reports the rejection as an uncaught error.
     await own.evaluate("void (onerror = (...all) => all[4]?.code === 'TOO_LARGE')")
     await own.evaluate(
-      "new Promise((resolve) => { app.node.on('rejected', () => resolve()); app.add('x'.repeat(2 ** 21)) })",
+      "new Promise((resolve) => { app.node.on('rejected', () => resolve()); app.add('x'.repeat(6 * 2 ** 20)) })",
     )
     await allShow('a,b')
     await own.evaluate("app.add('c')")

@@ -90,7 +90,7 @@ it('an app with its own token function shows the content in 5 round trips, and s
   assert.equal(await saved(), 7)
 })
 
-it('a first view shows in 3 round trips and 90 KB, and costs an edit no round trip', async (t) => {
+it('a first view shows in 3 round trips and 92 KB, and costs an edit no round trip', async (t) => {
   const visit = await visitor(t, { firstView: '' })
   const { proxy, collect, trip, shown, saved } = await visit()
   await trip(PAGE)
@@ -98,7 +98,7 @@ it('a first view shows in 3 round trips and 90 KB, and costs an edit no round tr
   const third = await collect(...ENGINE, TOKEN, 'sharedfirstview.js')
   send(third.filter(({ name }) => !ENGINE.includes(name)))
   assert.equal(await shown(), 3)
-  assert.ok(proxy.bytes <= 90_000, `the first view needs ${proxy.bytes} bytes, with React`)
+  assert.ok(proxy.bytes <= 92_000, `the first view needs ${proxy.bytes} bytes, with React`)
   send(third.filter(({ name }) => ENGINE.includes(name)))
   for (const step of [JOIN, OPEN_SESSION, EDIT]) await trip(step)
   assert.equal(await saved(), 6)

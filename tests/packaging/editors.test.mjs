@@ -231,9 +231,9 @@ it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a r
 
   // In base64 this is more than `maxActionBytes`.
   await ben.evaluate(
-    "app.view.dispatch({ changes: { from: 0, insert: 'a line\\n'.repeat(120_000) } })",
+    "app.view.dispatch({ changes: { from: 0, insert: 'a line\\n'.repeat(720_000) } })",
   )
-  await ann.waitForFunction('app.view.state.doc.length === 840_000')
+  await ann.waitForFunction('app.view.state.doc.length === 5_040_000')
   await click(ben, '.cm-line')
   await ben.keyboard.press('Control+z')
   await type(ben, 'a day of work')

@@ -138,7 +138,7 @@ describe('a text field on a slow line', { concurrency: engine === 'chromium' }, 
       await tab.keyboard.type('big ', { delay: 40 })
       await shows(tab, 'Oh, hello big world')
       assert.deepEqual(await seen(tab), ['Oh, hello big world', 14])
-      for (const length of [5_000, 1_200_000]) {
+      for (const length of [5_000, 6_400_000]) {
         await insert(tab, 'x'.repeat(length))
         assert.deepEqual(
           await seen(tab),

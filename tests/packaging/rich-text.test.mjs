@@ -221,7 +221,7 @@ it('a keystroke commits a small change at any length, and updates are compacted'
 
 it('a paste above the limit shows an error, and the card opens again without it', async (t) => {
   const { ann, bob } = await start(t)
-  await insert(ann, ' word'.repeat(170_000))
+  await insert(ann, ' word'.repeat(1_000_000))
   await waitFor(ann, '#a [role=alert]')
   assert.match(await ann.innerText('[role=alert]'), /maxActionBytes/)
   await click(ann, '#a [name=toggle]')

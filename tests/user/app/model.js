@@ -38,6 +38,8 @@ export const open = (name) => {
     ...(kind === 'offline-room' && { offline: user }),
   }
   const node = conflux({
+    // A browser needs seconds to lay out a paste near the default limit.
+    maxActionBytes: 2 ** 20,
     ...(kind === 'tabs' ? { cluster: name, channel: { name: 'broadcast' } } : room),
     version,
     migrate: (state, from) => ({ [LIST]: state[`list${from}`], fields: state.fields }),
