@@ -355,13 +355,13 @@ mod tests {
     #[test]
     fn a_map_whose_keys_repeat_or_are_out_of_order_is_not_decoded() {
         let read = |pairs: Vec<(u8, u8)>| {
-            let bytes = postcard::to_allocvec(&pairs).expect("it is encoded");
+            let bytes = postcard::to_vec(&pairs).expect("it is encoded");
             postcard::from_bytes::<SortedMap<u8, u8>>(&bytes)
         };
         let map: SortedMap<u8, u8> = [(1, 5), (2, 4)].into_iter().collect();
-        let bytes = postcard::to_allocvec(&map).expect("it is encoded");
+        let bytes = postcard::to_vec(&map).expect("it is encoded");
         let theirs: BTreeMap<u8, u8> = map.clone().into_iter().collect();
-        assert_eq!(postcard::to_allocvec(&theirs), Ok(bytes.clone()));
+        assert_eq!(postcard::to_vec(&theirs), Ok(bytes.clone()));
         assert_eq!(postcard::from_bytes(&bytes), Ok(map));
         assert!(read(vec![(2, 4), (1, 5)]).is_err() && read(vec![(1, 4), (1, 5)]).is_err());
     }

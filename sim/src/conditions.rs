@@ -299,10 +299,11 @@ impl Conditions {
             max_sessions: if faults.has(Fault::FewSessions) { sessions } else { 1024 },
             retry: rng.random_range(30..400),
             padding,
-            failing_reducer: Some((rng.random_range(0..processes), rng.random_range(2..60)))
-                // The other processes must be a majority: its state counts as the right one.
-                .filter(|_| faults.has(Fault::Divergence) && !faults.has(Fault::Membership))
-                .filter(|_| processes > 3),
+            // The other processes must be a majority: its state counts as the right one.
+            failing_reducer: (faults.has(Fault::Divergence)
+                && !faults.has(Fault::Membership)
+                && processes > 3)
+                .then_some((rng.random_range(0..processes), rng.random_range(2..60))),
         }
     }
 }

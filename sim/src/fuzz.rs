@@ -487,7 +487,7 @@ fn forming_message(source: &mut Source<'_>, node: &Formation) -> formation::Mess
     // through serde.
     let set = |source: &mut Source<'_>| {
         let members = source.list(4, member);
-        let bytes = postcard::to_allocvec(&members).expect("it fits in memory");
+        let bytes = postcard::to_vec(&members).expect("it fits in memory");
         postcard::from_bytes::<Set>(&bytes).expect("a set is a list of members")
     };
     let from = member(source);

@@ -70,7 +70,7 @@ pub struct Action {
 
 /// Serializes arguments or an action.
 pub fn encode<T: Serialize>(value: &T) -> Blob {
-    postcard::to_allocvec(value).expect("it fits in memory").into()
+    postcard::to_vec(value).expect("it fits in memory").into()
 }
 
 /// A state. An immutable value, cheap to clone.

@@ -164,7 +164,7 @@ impl Queue {
         self.number += 1;
         self.writing.push_back((self.number, self.next));
         self.next.changed = Seq::MAX;
-        Some((self.number, Some(std::mem::take(&mut self.bytes)).filter(|_| !begins)))
+        Some((self.number, (!begins).then_some(std::mem::take(&mut self.bytes))))
     }
 
     /// The records up to this one are durable.

@@ -142,7 +142,7 @@ mod tests {
     fn a_blob_is_encoded_as_its_bytes_and_printed_as_text_up_to_64_bytes() {
         let blob = Blob::from("abc");
         assert_eq!((blob.len(), blob.is_empty(), Blob::from("").is_empty()), (3, false, true));
-        let bytes = postcard::to_allocvec(&blob).expect("bytes");
+        let bytes = postcard::to_vec(&blob).expect("bytes");
         assert_eq!(bytes, *b"\x03abc");
         assert_eq!(postcard::from_bytes::<Blob>(&bytes), Ok(blob.clone()));
         assert_eq!(format!("{blob:?}"), "\"abc\"");

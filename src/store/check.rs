@@ -264,7 +264,7 @@ impl Poll {
         let voters = order.members().iter().filter(|(_, member)| member.voter);
         let voters: Vec<_> = voters.map(|(id, _)| id).collect();
         let quorum = order.members().quorum();
-        let hashes = Some(&self.hashes).filter(|_| self.check == check)?;
+        let hashes = (self.check == check).then_some(&self.hashes)?;
         // By hash: how many voters have it, and how many of them do not suspect it.
         let mut counts: SortedMap<u64, (usize, usize)> = SortedMap::new();
         let answers = voters.iter().filter_map(|voter| hashes.get(voter));

@@ -164,7 +164,7 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// A state was confirmed while the log is short.
     pub(super) fn keep_for_rest(&mut self, own: OwnState) {
-        self.rest.confirmed = Some(own).filter(|_| self.config.rest_after.is_some());
+        self.rest.confirmed = self.config.rest_after.is_some().then_some(own);
     }
 
     /// Makes the confirmed state a snapshot, if that is due.

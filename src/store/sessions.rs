@@ -490,7 +490,7 @@ mod tests {
         assert!(is_worth(&large, 2));
         assert!(!is_worth(&large, 1), "the client does not know the result");
         // A table from a snapshot knows as well how large its results are.
-        let bytes = postcard::to_allocvec(&large).expect("bytes");
+        let bytes = postcard::to_vec(&large).expect("bytes");
         let loaded: Sessions = postcard::from_bytes(&bytes).expect("a table");
         assert_eq!(loaded.limited(Sessions::MAX), large);
         for ack in [0, 1, 3, u64::MAX] {

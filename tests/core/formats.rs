@@ -237,7 +237,7 @@ fn saved(commands: Vec<Command>) -> Saved {
     let data = store::encode_snapshot(1, &sessions, b"{\"state\":1}");
     let snapshot = Snapshot { last: at(3, 2), members: Members::voters([1, 2, 3]), data };
     let command =
-        |command: &Command| Payload::Command(postcard::to_allocvec(command).expect("bytes").into());
+        |command: &Command| Payload::Command(postcard::to_vec(command).expect("bytes").into());
     let entries = (4..).zip(commands);
     let entries = entries.map(|(index, c)| Entry { at: at(index, 2), payload: command(&c) });
     let hard = HardState { term: 4, vote: Some(2) };

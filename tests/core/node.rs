@@ -51,7 +51,7 @@ fn handle((node, client): &mut Pair, input: Input<State>) -> Output<State> {
 fn follow(node: &mut Pair, commands: &[Command]) -> Output<State> {
     let entry = |(index, command): (u64, &Command)| Entry {
         at: Position::new(index, 1),
-        payload: Payload::Command(postcard::to_allocvec(command).expect("bytes").into()),
+        payload: Payload::Command(postcard::to_vec(command).expect("bytes").into()),
     };
     let entries: Vec<_> = (1..).zip(commands).map(entry).collect();
     let (prev, commit) = (Position::default(), entries.len() as u64);

@@ -136,7 +136,7 @@ impl Lines {
                 received.is_lost = true;
             }
         } else if matches!(heard, Heard::Whole { .. }) {
-            received.content = Some(content).filter(|_| !is_alive);
+            received.content = (!is_alive).then_some(content);
         }
         // The answer may be lost as well, so it is repeated every second.
         if matches!(heard, Heard::Broken { .. }) && (!was_broken || is_alive) {

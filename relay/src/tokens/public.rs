@@ -95,7 +95,14 @@ fn decodings(text: &str) -> Vec<Vec<u8>> {
     });
     let hex: Vec<_> = text.replace("0x", "").chars().filter_map(|it| it.to_digit(16)).collect();
     let from_hex = (0..2).filter_map(|skip| {
-        Some(hex.get(skip..)?.chunks_exact(2).map(|pair| (pair[0] * 16 + pair[1]) as u8).collect())
+        Some(
+            hex.get(skip..)?
+                .as_chunks()
+                .0
+                .iter()
+                .map(|[high, low]| (high * 16 + low) as u8)
+                .collect(),
+        )
     });
     from_base64.chain(from_hex).collect()
 }

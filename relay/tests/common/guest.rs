@@ -241,7 +241,7 @@ impl Guest {
 
     /// Sends a snapshot of everything that it has, in chunks of so many bytes.
     pub async fn send_snapshot(&mut self, size: usize) {
-        let bytes = postcard::to_allocvec(&self.entries).expect("it can be encoded");
+        let bytes = postcard::to_vec(&self.entries).expect("it can be encoded");
         let chunks: Vec<&[u8]> = bytes.chunks(size).collect();
         let (at, count) = (self.end, chunks.len() as u32);
         for (number, data) in chunks.into_iter().enumerate() {

@@ -82,7 +82,7 @@ impl World {
         let Some(page) = self.pages.get(place).filter(|page| page.start > 0) else {
             return free;
         };
-        let node = Some(&page.node).filter(|_| page.open);
+        let node = page.open.then_some(&page.node);
         let order = node.and_then(Node::order);
         let commit = order.map_or(0, Order::commit_index);
         let saved = page.disk.load();

@@ -27,8 +27,8 @@ impl Link {
 
 /// When a message has passed the pipe; `None` if the buffer is full.
 fn pass(pipe: &mut Pipe, buffer: u64, now: Micros, message: &Message) -> Option<Micros> {
-    let size = postcard::serialize_with_flavor(message, postcard::ser_flavors::Size::default());
-    let size: usize = size.expect("a node's message can be encoded");
+    let size = postcard::serialized_size(message);
+    let size = size.expect("a node's message can be encoded");
     (pipe.backlog(now) < buffer).then(|| pipe.send(now, size + FRAME_OVERHEAD))
 }
 

@@ -15,7 +15,7 @@ impl World {
 
     fn running(&self, process: usize) -> Running<'_> {
         let p = &self.processes[process];
-        let node = Some(&p.node).filter(|_| p.up);
+        let node = p.up.then_some(&p.node);
         Running { node, disk: &p.disk, name: &Self::named }
     }
 

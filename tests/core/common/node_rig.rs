@@ -245,7 +245,7 @@ pub fn accept(rig: &mut Rig) {
 
 /// The bytes of a command in the log.
 pub fn encode(command: &Command) -> Vec<u8> {
-    postcard::to_allocvec(command).expect("bytes")
+    postcard::to_vec(command).expect("bytes")
 }
 
 /// The bytes of an action of session 1.

@@ -71,7 +71,7 @@ impl Seen {
     fn bus(to: u64, message: &(impl Debug + serde::Serialize)) -> Self {
         let name: String =
             format!("{message:?}").chars().take_while(|c| c.is_alphabetic()).collect();
-        let hash = wire::hash64(&[&postcard::to_allocvec(message).expect("bytes")]);
+        let hash = wire::hash64(&[&postcard::to_vec(message).expect("bytes")]);
         Self::Bus(to, format!("{name} #{:08x}", hash as u32))
     }
 }

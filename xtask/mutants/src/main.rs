@@ -555,19 +555,24 @@ impl Mutator<'_> {
 
     /// Adds mutants without one arm each to a match that has a `_` arm.
     fn arms(&mut self, matching: &mut syn::ExprMatch) {
-        let rest = |arm: &syn::Arm| matches!(arm.pat, syn::Pat::Wild(_)) && arm.guard.is_none();
+        let rest = |arm: &syn::Arm| matches!(arm.pat, syn::Pat::Wild(_));
         if !matching.arms.iter().any(rest) {
             return;
         }
-        let mistaken = |arm: &syn::Arm| arm.guard.as_ref().is_some_and(|g| is_mistake(&g.1));
-        for arm in matching.arms.iter_mut().filter(|arm| !rest(arm) && !mistaken(arm)) {
-            let Some(id) = self.add(arm.pat.span(), "without this arm".into()) else { continue };
-            let guard: Expr = match &arm.guard {
-                Some((_, guard)) if contains_let(guard) => continue,
-                Some((_, guard)) => parse_quote!(!crate::mutant::is(#id) && (#guard)),
+        for arm in matching.arms.iter_mut().filter(|arm| !rest(arm)) {
+            let (pat, guard) = match &arm.pat {
+                syn::Pat::Guard(it) if is_mistake(&it.guard) => continue,
+                syn::Pat::Guard(it) => (&*it.pat, Some(&*it.guard)),
+                pat => (pat, None),
+            };
+            let Some(id) = self.add(pat.span(), "without this arm".into()) else { continue };
+            let guard: Expr = match guard {
+                Some(guard) if contains_let(guard) => continue,
+                Some(guard) => parse_quote!(!crate::mutant::is(#id) && (#guard)),
                 None => parse_quote!(!crate::mutant::is(#id)),
             };
-            arm.guard = Some((Default::default(), Box::new(guard)));
+            let guarded: syn::Arm = parse_quote!(#pat if #guard => {});
+            arm.pat = guarded.pat;
         }
     }
 }
