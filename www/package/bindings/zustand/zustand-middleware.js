@@ -69,12 +69,15 @@ export const isHydrating = (api) => api.persist?.hasHydrated() === false
  * @param {() => void} update
  */
 export const sparingStorage = (api, update) => {
-  const storage = isHydrating(api) && api.persist.getOptions().storage
+  const { storage, name } = isHydrating(api) ? api.persist.getOptions() : {}
   if (!storage) return update()
-  api.persist.setOptions({ storage: Object.assign(Object.create(storage), { setItem() {} }) })
+  // Passing another storage to `setOptions` would cancel the read. Other stores may use this one.
+  const { setItem } = storage
+  /** @type {(key: string, value: unknown) => unknown} */
+  storage.setItem = (key, value) => key !== name && setItem.call(storage, key, value)
   try {
     update()
   } finally {
-    api.persist.setOptions({ storage })
+    storage.setItem = setItem
   }
 }
