@@ -33,14 +33,21 @@ const startProgram = (t, code, env) => {
   return start(t, process.execPath, ['start.js'], { cwd, env: { ...process.env, ...env } })
 }
 
+it('makes Node.js print no warning', async (t) => {
+  const code = `const server = await createServer(options)
+    await server.perform('r', 'add', ['milk'])
+    console.error((await server.read('r')).state[0])`
+  const server = startProgram(t, code)
+  await server.logged(/milk/)
+  assert.doesNotMatch(server.log, /Warning/)
+})
+
 it('does not reach its relay through an outbound proxy', async (t) => {
   let connections = 0
   const proxy = http.createServer().on('connection', (socket) => (connections++, socket.destroy()))
   await once(proxy.listen(0, '127.0.0.1'), 'listening')
   t.after(() => proxy.close())
   const code = `import { openFiles } from 'conflux-wasm/files'
-    // Before Node.js 24, the variable has no effect.
-    if (parseInt(process.versions.node) < 24) globalThis.fetch = globalThis.WebSocket = () => process.exit(1)
     let onOpen
     const opened = new Promise((resolve) => (onOpen = resolve))
     const server = await createServer({ ...options, files: '1MB', onOpen })
