@@ -293,7 +293,7 @@ describe("the guide's load", async () => {
     const first = await open({ room: 'r' })
     await first.evaluate(async () => {
       await board.ready()
-      const notes = Array.from({ length: 600 }, (_, id) => ({ id, text: 'x'.repeat(15_000) }))
+      const notes = Array.from({ length: 600 }, (_, id) => ({ id, text: 'x'.repeat(30_000) }))
       const node = board.node
       node.on('commit', () => node.simulate({ isolated: true }))
       board.load({ notes }).catch(() => {})

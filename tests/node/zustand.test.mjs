@@ -95,7 +95,7 @@ it('throws for a `set` on `keys`, and changes nothing', async (t) => {
   assert.equal(store.conflux.node.getState().title, undefined)
 
   initial.increment()
-  assert.throws(() => store.setState(initial, true), error)
+  assert.throws(() => store.setState({ ...initial }, true), error)
   store.setState((state) => ({ ...state, open: true }))
   await settle(store)
   assert.deepEqual([store.getState().open, store.conflux.node.getState().count], [true, 1])
