@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
-import spawn from 'cross-spawn'
+import { spawn } from 'cross-spawn'
 
 /** Runs a program or a batch file. Rejects with its output if it fails. */
 export const runCommand = async (command, args, options) => {

@@ -53,7 +53,7 @@ export const launcher = (version) => ({
   type: 'module',
   bin: 'conflux-relay.mjs',
   main: 'program.cjs',
-  engines: { node: '>=20' },
+  engines: { node: '>=26' },
   optionalDependencies: Object.fromEntries(
     PLATFORMS.map((platform) => [packageOf(platform), version]),
   ),

@@ -32,7 +32,7 @@ const script = linked.script.replace(
 )
 if (script === linked.script) throw new Error("wasm-bindgen's output has changed: update pack.mjs")
 writeFileSync(inside('conflux.js'), script)
-// `require` gets these as one file each, because it cannot load modules in every Node.js 20.
+// `require` gets these as one file each, because Jest's cannot load modules.
 for (const name of [
   'shell',
   'redis',

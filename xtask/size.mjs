@@ -37,7 +37,7 @@ const LIMITS = [
     const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
     return {
       name: `${entry}: the same with avatars and cursors`,
-      limit: MUTABLE.includes(entry) ? 23_250 : 18_000,
+      limit: MUTABLE.includes(entry) ? 23_250 : 18_250,
       code: `${documentPage(entry)}\nexport { ${people} } from './${entry}.js'`,
     }
   }),

@@ -35,7 +35,7 @@ jobs:
           ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: cargo xtask site
       - id: pages
         uses: actions/configure-pages@v6

@@ -266,7 +266,7 @@ describe('recipes for servers', () => {
   /** Starts a program in the folder. `line()` resolves with the next line that it prints. */
   const start = (...args) => {
     const options = { cwd: folder, env: { ...process.env, PORT: '0' }, stdio: ['pipe', 'pipe', 'inherit'] }
-    const child = spawn(process.execPath, ['--experimental-websocket', '--no-warnings', ...args], options)
+    const child = spawn(process.execPath, args, options)
     const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
     const end = (signal) => {
       running.delete(kill)

@@ -18,7 +18,15 @@ const install = async (name) => {
   const to = path.resolve(packageDir, '../..', name)
   await cp(new URL(name, import.meta.url), to, { recursive: true })
   await rm(path.join(to, 'node_modules/conflux-wasm'), { recursive: true, force: true })
-  npx(to, '--yes', 'pnpm@10', 'install', '--frozen-lockfile', '--config.node-linker=hoisted')
+  npx(
+    to,
+    '--yes',
+    'pnpm@12',
+    'install',
+    '--frozen-lockfile',
+    '--ignore-scripts',
+    '--config.node-linker=hoisted',
+  )
   return to
 }
 

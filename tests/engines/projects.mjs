@@ -15,7 +15,14 @@ export const install = async (name) => {
   const outdated = ['conflux-wasm', '.vite', '.cache'].map((it) => `node_modules/${it}`)
   for (const it of [...written, ...outdated]) await rm(inside(it), { recursive: true, force: true })
   await cp(new URL(name, import.meta.url), folder, { recursive: true })
-  const args = ['--yes', 'pnpm@10', 'install', '--frozen-lockfile', '--config.node-linker=hoisted']
+  const args = [
+    '--yes',
+    'pnpm@12',
+    'install',
+    '--frozen-lockfile',
+    '--ignore-scripts',
+    '--config.node-linker=hoisted',
+  ]
   await run('npx', args, { cwd: folder, env: { ...process.env, CI: '1' } })
   await cp(packageDir, inside('node_modules/conflux-wasm'), { recursive: true })
   // Svelte's Vite plugin bundles every listed package that has `svelte` as a peer dependency, unless

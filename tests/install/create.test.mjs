@@ -206,7 +206,7 @@ it("the steps of the template's Dockerfile give a server that needs only its vol
 })
 
 it('the documented flags work with npm 12, which refuses those that it does not know', async () => {
-  await npm(['install', '--prefix', 'tools', 'npm@12', 'node@24'], { cwd: folder })
+  await npm(['install', '--prefix', 'tools', 'npm@12'], { cwd: folder })
   const PATH = [path.join(folder, 'tools/node_modules/.bin'), env.PATH].join(path.delimiter)
   const [, command] = /`npm (create conflux@latest my-app -- .*?--framework .*?)`/.exec(
     await readFile('docs/quick-start.md', 'utf8'),

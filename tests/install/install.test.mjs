@@ -85,7 +85,7 @@ const runsTheReadme = async (folder) => {
 describe('the package', () => {
   const ways = {
     npm: ['npm', 'install', tarball],
-    pnpm: ['npx', '--yes', 'pnpm@10', 'add', tarball],
+    pnpm: ['npx', '--yes', 'pnpm@12', 'add', tarball],
     yarn: ['npx', '--yes', 'yarn@1', 'add', tarball],
     // It is built on the way.
     git: ['npm', 'install', `git+${repository}`],

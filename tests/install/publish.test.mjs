@@ -21,7 +21,7 @@ const install = async (...specs) => {
   await run('npm', ['install', '--silent', ...specs], { cwd })
   return path.join(cwd, 'node_modules/.bin')
 }
-const verdaccio = path.join(await install('verdaccio@6.1'), 'verdaccio')
+const verdaccio = path.join(await install('verdaccio@6'), 'verdaccio')
 
 /**
  * Verdaccio behind a proxy that can refuse or hide a package, and ask for a one-time password.
@@ -160,7 +160,7 @@ it('a publication by hand asks for the second factor', withTerminal, async (t) =
 it('allows the release workflow to publish each package', withTerminal, async (t) => {
   const registry = await startRegistry(t)
   registry.otp = '123456'
-  const PATH = [await install('npm@12', 'node@24'), process.env.PATH].join(path.delimiter)
+  const PATH = [await install('npm@12'), process.env.PATH].join(path.delimiter)
   const cwd = checkoutWith('repository = "https://github.com/owner/conflux"\n')
   await inTerminal('node xtask/trust.mjs', registry.otp, { cwd, env: { ...registry.env, PATH } })
   assert.deepEqual(Object.keys(registry.trusted), [...PLATFORMS.map(packageOf), ...OTHERS])
@@ -221,9 +221,7 @@ it('the published packages install and run', async (t) => {
   const [, example] = /```js\n(import [\s\S]*?)```/.exec(
     readFileSync('docs/fixed-clusters.md', 'utf8'),
   )
-  // npm 12 needs a newer Node.js than the package does.
-  const node = await install('node@24')
-  for (const spec of ['npm@10', 'npm@11', 'npm@12', 'pnpm@10', 'yarn@1', 'bun@1']) {
+  for (const spec of ['npm@11', 'npm@12', 'pnpm@10', 'pnpm@12', 'yarn@1', 'bun@1']) {
     await t.test(`with ${spec}`, async () => {
       const [tools, cwd] = [
         await install(spec),
@@ -231,7 +229,7 @@ it('the published packages install and run', async (t) => {
       ]
       const env = {
         ...registry.env,
-        PATH: [tools, node, process.env.PATH].join(path.delimiter),
+        PATH: [tools, process.env.PATH].join(path.delimiter),
         YARN_REGISTRY: registry.url,
         YARN_CACHE_FOLDER: folderWith(),
         BUN_INSTALL_CACHE_DIR: folderWith(),

@@ -62,7 +62,6 @@ it(
       'svelte',
       'conflux-relay',
       'express',
-      'ws',
       'zod',
     ])
     assert.match(read('shop/src/store.ts'), /reduce/)

@@ -79,12 +79,10 @@ describe('a node on files', () => {
     await node.close()
   })
 
-  it('saves a state that is too deep for `JSON.stringify`', async () => {
+  it('saves a state that is 20,000 levels deep', async () => {
     const { serializer } = await import(pathToFileURL(path.join(modulesDir, 'json.js')).href)
     const part = { text: 'a"b', list: [1, [], {}, null] }
     const deep = Array.from({ length: 20_000 }).reduce((before) => ({ ...part, before }), null)
-    // From Node.js 25 on, it has no limit for plain data.
-    if (parseInt(process.versions.node) < 25) assert.throws(() => JSON.stringify(deep), RangeError)
     let levels = 0
     for (let state = JSON.parse([...serializer({}).pieces(deep)].join('')); state; levels++) {
       const { before, ...rest } = state

@@ -9,7 +9,8 @@ import { Window } from 'happy-dom'
 import { packageDir } from './support.mjs'
 
 export const window = new Window()
-Object.assign(globalThis, { window, navigator: window.navigator })
+globalThis.window = window
+Object.defineProperty(globalThis, 'navigator', { value: window.navigator })
 const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-hooks-'))
 after(() => rm(folder, { recursive: true }))
 

@@ -309,7 +309,7 @@ describe('a connection', () => {
     assert.equal(sockets.at(-1).readyState, 0, 'it is tried again at once')
   })
 
-  it('is tried again although the WebSocket of Node.js 20 fires no `close` event when it cannot connect', async () => {
+  it('is tried again although no `close` event follows the error', async () => {
     const { channel } = start()
     sockets[0].onerror({ message: 'refused' })
     sockets[0].onclose?.({ code: 1006, reason: '' })

@@ -45,7 +45,7 @@ const mount = {
   svelte: `import { mount } from 'svelte'
     import Title from './Title.svelte'
     mount(Title, { target: document.getElementById('app') })`,
-  solid: `import { createComponent, render } from 'solid-js/web'
+  solid: `import { createComponent, render } from '@solidjs/web'
     import { Title } from './field.jsx'
     render(() => createComponent(Title, {}), document.getElementById('app'))`,
   plain: `import './field.js'`,
@@ -71,7 +71,7 @@ const files = {
 const plugins = {
   vue: async () => [(await tool('@vitejs/plugin-vue')).default()],
   svelte: async () => [(await tool('@sveltejs/vite-plugin-svelte')).svelte()],
-  solid: async () => [(await tool('vite-plugin-solid')).default()],
+  solid: async () => [(await tool('@solidjs/vite-plugin')).default()],
 }
 
 // Only Chromium's driver lets several pages have the focus at once.

@@ -30,8 +30,8 @@ export const FRAMEWORKS = {
   },
   solid: {
     app: 'App.jsx',
-    plugin: "import framework from 'vite-plugin-solid'",
-    main: "import { render } from 'solid-js/web'; render(App, root)",
+    plugin: "import framework from '@solidjs/vite-plugin'",
+    main: "import { render } from '@solidjs/web'; render(App, root)",
   },
 }
 

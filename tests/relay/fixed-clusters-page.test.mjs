@@ -22,8 +22,7 @@ const programOf = async (t, code) => {
   const { address } = await relay(t, ['--memory'])
   const cwd = project({ 'cluster.js': code.replace('127.0.0.1:8080', address) + DRIVER })
   return (...args) => {
-    const flags = ['--experimental-websocket', '--no-warnings']
-    const node = start(t, process.execPath, [...flags, 'cluster.js', ...args], { cwd })
+    const node = start(t, process.execPath, ['cluster.js', ...args], { cwd })
     const printed = async (pattern) => (await node.logged(pattern))[1]
     return Object.assign(node, {
       ready: () => printed(/ready: (.*)\./),

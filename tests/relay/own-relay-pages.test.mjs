@@ -53,8 +53,7 @@ it(
     assert.equal(eve.node.status().role, 'guest')
 
     const code = await example('authentication', 'Run the judge', ['127.0.0.1:8080', address])
-    const flags = ['--experimental-websocket', '--input-type=module']
-    const service = start(t, process.execPath, [...flags, '--eval', code], { cwd })
+    const service = start(t, process.execPath, ['--input-type=module', '--eval', code], { cwd })
     await eve.ready()
     eve.set('title', 5)
     assert.equal((await rejection).code, 'REJECTED')

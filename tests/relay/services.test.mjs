@@ -185,7 +185,7 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
     assert.equal(current.rooms.length, 9)
   })
 
-  it('says that it cannot connect if the error event has an empty message, as in Node.js 24', async () => {
+  it('says that it cannot connect if the error event has an empty message', async () => {
     class Failing {
       constructor() {
         queueMicrotask(() => this.onerror({ message: '' }))

@@ -14,20 +14,7 @@ export const pem = (key) =>
 export const jwk = (key, more) => ({ ...key.export({ format: 'jwk' }), ...more })
 export const jwks = (...keys) => JSON.stringify({ keys })
 
-/**
- * Goes through PEM, because Node.js 20 can deadlock when it exports a generated KeyObject as a JWK.
- */
-export const newPair = (type, options) => {
-  const encodings = {
-    publicKeyEncoding: { type: 'spki', format: 'pem' },
-    privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
-  }
-  const { publicKey, privateKey } = crypto.generateKeyPairSync(type, { ...options, ...encodings })
-  return {
-    publicKey: crypto.createPublicKey(publicKey),
-    privateKey: crypto.createPrivateKey(privateKey),
-  }
-}
+export const newPair = crypto.generateKeyPairSync
 export const pairs = {
   EdDSA: newPair('ed25519'),
   RS256: newPair('rsa', { modulusLength: 2048 }),

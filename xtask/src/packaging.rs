@@ -22,8 +22,10 @@ fn install() -> Result<()> {
         fs::copy(from.join(name), folder.join(name))?;
     }
     let mut install =
-        tools::npm(["exec", "--yes", "--", "pnpm@10", "install", "--frozen-lockfile"]);
-    install.args(["--silent", "--config.node-linker=hoisted"]).current_dir(folder);
+        tools::npm(["exec", "--yes", "--", "pnpm@12", "install", "--frozen-lockfile"]);
+    install
+        .args(["--silent", "--ignore-scripts", "--config.node-linker=hoisted"])
+        .current_dir(folder);
     run(install)
 }
 

@@ -146,10 +146,10 @@ pub(crate) fn accepts(flags: &[&str]) -> bool {
 /// Checks the version of Node.js.
 pub(crate) fn check_node() -> Result<()> {
     let version = output(command("node", ["--version"]))
-        .context("Node.js is missing: install version 20 or newer (https://nodejs.org)")?;
+        .context("Node.js is missing: install version 26 or newer (https://nodejs.org)")?;
     let major = version.trim().trim_start_matches('v').split('.').next();
     let major: u32 = major.unwrap_or_default().parse().unwrap_or_default();
-    ensure!(major >= 20, "Node.js {} is too old: install 20 or newer", version.trim());
+    ensure!(major >= 26, "Node.js {} is too old: install 26 or newer", version.trim());
     Ok(())
 }
 

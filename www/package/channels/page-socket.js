@@ -61,7 +61,7 @@ export class PageSocket {
     socket.onmessage = (event) => this.onmessage?.(event)
     socket.onclose = (event) => this.#handleClose(event)
     socket.onerror = (event) => {
-      // No `close` event follows in Node.js 20, or after a violation of a CSP in Chromium.
+      // No `close` event follows a violation of a CSP in Chromium.
       this.#leaveQueue()
       this.onerror?.(event)
     }

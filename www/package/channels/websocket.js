@@ -422,8 +422,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     let error = ''
     /** @param {CloseEvent} event */
     mine.onclose = ({ code, reason: why }) => closed(code, why || error)
-    // A `close` event follows, except where Node.js 20 cannot connect: its own WebSocket then says
-    // no more.
+    // A `close` event follows, except after a violation of a CSP in Chromium.
     /** @param {any} event */
     mine.onerror = (event) => {
       error = event?.message ?? ''
@@ -555,7 +554,6 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   }
 
   const check = () => {
-    // Node.js 20 has no global WebSocket, so the user may pass a class.
     if (typeof WebSocket === 'function') return
     const message =
       'the channel `websocket` needs WebSocket, which is not available: pass one, such as that of the npm package ws, as `channel.WebSocket`'

@@ -2,7 +2,6 @@
 //
 // A listener cannot stop an event, and WebSocket servers such as `ws` answer every upgrade. So this
 // wraps the server's `emit`, which also covers listeners that are added later.
-import { Server as TlsServer } from 'node:tls'
 
 /** @import { IncomingMessage, ServerResponse } from 'node:http' */
 /** @import { Server, Socket } from 'node:net' */
@@ -15,28 +14,12 @@ import { Server as TlsServer } from 'node:tls'
  * @property {(request: IncomingMessage) => boolean} isSocket
  */
 
-/**
- * Without an `upgrade` listener, Node.js handles an upgrade as a plain request. Some HTTP clients
- * depend on that: they offer HTTP/2 in this way. So where `shouldUpgradeCallback` is missing (before
- * Node.js 22.21 and 24.9), the server reads the request again, without the header.
- * @this {Server}
- * @param {IncomingMessage} request
- * @param {Socket} socket
- * @param {Buffer} head
- */
-function ignoreUpgrade(request, socket, head) {
-  if (this.listenerCount('upgrade') > 1) return
-  const { method, url, httpVersion, rawHeaders } = request
-  const lines = rawHeaders.flatMap((name, i) =>
-    i % 2 === 0 && !/^upgrade$/i.test(name) ? `${name}: ${rawHeaders[i + 1]}\r\n` : [],
-  )
-  const text = `${method} ${url} HTTP/${httpVersion}\r\n${lines.join('')}\r\n`
-  socket.unshift(Buffer.concat([Buffer.from(text, 'latin1'), head]))
-  this.emit(this instanceof TlsServer ? 'secureConnection' : 'connection', socket)
-}
+/** Without a listener, a server does not emit `upgrade`. */
+const listener = () => {}
 
 /**
- * Decides about upgrades as the server would without Conflux, apart from Conflux's own.
+ * Decides about upgrades as the server would without Conflux, apart from Conflux's own. Some HTTP
+ * clients offer HTTP/2 in an upgrade, and expect the answer to a plain request.
  * @type {(server: Server, handlers: Handlers) => void}
  */
 const claimUpgrades = (server, handlers) => {
@@ -44,11 +27,11 @@ const claimUpgrades = (server, handlers) => {
   if (!shouldUpgrade) return
   Reflect.set(server, 'shouldUpgradeCallback', (/** @type {IncomingMessage} */ request) => {
     // The default callback counts the listeners.
-    server.off('upgrade', ignoreUpgrade)
+    server.off('upgrade', listener)
     try {
       return handlers.isSocket(request) || shouldUpgrade.call(server, request)
     } finally {
-      server.off('upgrade', ignoreUpgrade).on('upgrade', ignoreUpgrade)
+      server.off('upgrade', listener).on('upgrade', listener)
     }
   })
 }
@@ -67,5 +50,5 @@ export const attach = (server, handlers) => {
     emit(event, ...args)
   server.emit = intercept
   claimUpgrades(server, handlers)
-  server.off('upgrade', ignoreUpgrade).on('upgrade', ignoreUpgrade)
+  server.off('upgrade', listener).on('upgrade', listener)
 }

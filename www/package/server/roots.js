@@ -1,5 +1,5 @@
 // Root certificates for the relay's TLS connections. It reads those of the system, which images such
-// as node:24-slim leave out, because Node.js has its own.
+// as node:26-slim leave out, because Node.js has its own.
 import { existsSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { rootCertificates } from 'node:tls'

@@ -3,7 +3,6 @@ import { randomUUID } from 'node:crypto'
 import { expandShared } from '../sync/node/document-model.js'
 import { isChange, reduceChange } from '../sync/node/node-options.js'
 import { traitsOf } from '../common/builtin.js'
-import { fail } from '../common/errors.js'
 import { checkFunction, checkNames, describe, invalid, isMissing } from '../common/options.js'
 import { createSealer } from '../common/sealer.js'
 import { reporter, throttle } from './reporting.js'
@@ -113,12 +112,6 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
     onError,
     WebSocket = globalThis.WebSocket,
   } = options
-  if (typeof WebSocket !== 'function') {
-    throw fail(
-      'UNSUPPORTED',
-      'this version of Node.js has no WebSocket: install the package ws, and pass its class as the option `WebSocket`',
-    )
-  }
   const times = /** @type {typeof TIMES} */ (
     Object.fromEntries(
       Object.entries(TIMES).map(([name, ms]) => [

@@ -136,10 +136,7 @@ export interface WebsocketChannel {
    * token.
    */
   token?: string | (() => string | Promise<string>)
-  /**
-   * A WebSocket class, such as that of the npm package `ws`. Required in Node.js 20, which has no
-   * global WebSocket.
-   */
+  /** A class to use instead of the global `WebSocket`. */
   WebSocket?: new (url: string) => object
 }
 
@@ -164,7 +161,7 @@ export interface ServerChannel {
    */
   headers?:
     Record<string, string> | (() => Record<string, string> | Promise<Record<string, string>>)
-  /** A WebSocket class, such as that of the npm package `ws`. Required in Node.js 20. */
+  /** A class to use instead of the global `WebSocket`. */
   WebSocket?: new (url: string) => object
 }
 

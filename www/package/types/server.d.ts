@@ -141,7 +141,7 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
   sealKeys?: readonly string[] | undefined
   /** A room's name, or a prefix followed by `*`. Services with different rules must not overlap. */
   rooms: string
-  /** The WebSocket class, such as that of the package `ws`. `serveRooms` needs it before Node.js 22. */
+  /** A class to use instead of the global `WebSocket`. */
   WebSocket?: new (url: string) => unknown
   /**
    * Returns the first state of a room that has no log yet, or nothing for the reducer's initial

@@ -1,5 +1,5 @@
 import { useShared } from 'conflux-wasm/solid'
-import { Index, createSignal } from 'solid-js'
+import { For, createSignal } from 'solid-js'
 import { board } from './board'
 import { newId } from './rules'
 
@@ -29,7 +29,7 @@ export function App() {
         <button>Add</button>
       </form>
       <ul>
-        <Index each={todos()}>
+        <For each={todos()} keyed={(todo) => todo.id}>
           {(todo) => (
             <li>
               <label>
@@ -41,7 +41,7 @@ export function App() {
               </button>
             </li>
           )}
-        </Index>
+        </For>
       </ul>
     </>
   )

@@ -1,5 +1,5 @@
 import { useProvisional } from 'conflux-wasm/solid'
-import { Index, createSignal } from 'solid-js'
+import { For, createSignal } from 'solid-js'
 import { node } from './store'
 
 export function App() {
@@ -25,7 +25,7 @@ export function App() {
         <button>Add</button>
       </form>
       <ul>
-        <Index each={todos()}>
+        <For each={todos()} keyed={(todo) => todo.id}>
           {(todo) => (
             <li>
               <label>
@@ -44,7 +44,7 @@ export function App() {
               </button>
             </li>
           )}
-        </Index>
+        </For>
       </ul>
     </>
   )
