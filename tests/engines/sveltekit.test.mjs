@@ -64,7 +64,6 @@ it('a document needs no configuration', async (t) => {
   const config = `import { sveltekit } from '@sveltejs/kit/vite'
     export default { plugins: [sveltekit()] }`
   await writeFile(inside('vite.config.js'), config)
-  await edit(t, inside('svelte.config.js'), /.*/s, 'export default {}')
   // Vite would find the main entry in this page before the test imports it.
   await edit(t, inside('src/routes/+page.svelte'), /.*/s, '')
   const browser = await launch()
@@ -83,7 +82,7 @@ it('a document needs no configuration', async (t) => {
       t,
       inside('src/routes/board/+page.svelte'),
       '<script>',
-      "$& import '$lib/shortcuts.js'\n",
+      "$& import '#lib/shortcuts.js'\n",
     )
     const { site } = await startServer(t, folder, ['node_modules/vite/bin/vite.js', 'dev'])
     assert.match(await (await fetch(`${site}/board`)).text(), /0 likes<\/button>/)
@@ -93,7 +92,8 @@ it('a document needs no configuration', async (t) => {
     await page.getByText('0 likes').waitFor()
   })
   await t.test('after a new import of the main entry, with the setting for that', async (t) => {
-    await edit(t, inside('vite.config.js'), /.*/s, await block('bundlers', 'sveltekit()'))
+    const [setting] = /ssr: \{.*?\}/.exec(await block('bundlers', 'sveltekit('))
+    await edit(t, inside('vite.config.js'), 'plugins', `${setting}, plugins`)
     await edit(t, inside('src/lib/board.js'), /^/, "export { conflux } from 'conflux-wasm'\n")
     await share(t, 'dev')
   })

@@ -35,6 +35,9 @@ const start = async (t, name) => {
     format: 'esm',
     jsx: 'automatic',
     conditions: ['development', 'style'],
+    // y-monaco imports a path that Monaco no longer exports.
+    alias: { 'monaco-editor/esm/vs': 'monaco-editor' },
+    absWorkingDir: folder,
     loader: { '.ttf': 'empty' },
     write: false,
   })

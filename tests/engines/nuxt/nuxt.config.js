@@ -8,7 +8,7 @@ export default {
     // The Vite server that renders pages opens a second port for hot reloading. It ignores `--host`,
     // and would listen on every interface.
     'vite:extendConfig'({ server }) {
-      if (!server.hmr?.server) server.hmr = { ...server.hmr, host: '127.0.0.1' }
+      server.ws = { ...server.ws, host: '127.0.0.1' }
     },
   },
 }

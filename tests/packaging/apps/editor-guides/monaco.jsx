@@ -1,4 +1,4 @@
-import * as monaco from 'monaco-editor/esm/vs/editor/editor.api.js'
+import * as monaco from 'monaco-editor/editor/editor.api.js'
 import { MonacoBinding } from 'y-monaco'
 import { createProvider, mountInEffect } from './mount.jsx'
 

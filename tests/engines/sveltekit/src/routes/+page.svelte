@@ -1,7 +1,7 @@
 <script>
   import { onMount } from 'svelte'
   import { useConflux } from 'conflux-wasm/svelte'
-  import { node } from '$lib/store.js'
+  import { node } from '#lib/store.js'
   const sum = useConflux(node)
   onMount(() => void (globalThis.isMounted = true))
 </script>

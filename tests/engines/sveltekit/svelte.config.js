@@ -1,3 +1,0 @@
-import adapter from '@sveltejs/adapter-cloudflare'
-
-export default { kit: { adapter: adapter() } }
