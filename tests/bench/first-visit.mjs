@@ -34,9 +34,11 @@ const serveHocuspocus = async () => {
   const server = http.createServer(
     await buildPage('bench/page/first-visit.js', Object.fromEntries(packages)),
   )
-  new WebSocketServer({ server }).on('connection', (socket, request) =>
-    rooms.handleConnection(socket, request),
-  )
+  new WebSocketServer({ server }).on('connection', (socket, { url }) => {
+    const connection = rooms.handleConnection(socket, new Request(`http://127.0.0.1${url}`))
+    socket.on('message', (/** @type {Buffer} */ data) => connection.handleMessage(data))
+    socket.on('close', (code, reason) => connection.handleClose({ code, reason: `${reason}` }))
+  })
   return {
     port: await listen(server),
     async fill(room) {
