@@ -22,7 +22,8 @@ const page = firstPage.replace(/cluster: .*\n *channel: .*\n/, `${channel}\n`)
 
 const INSTALLERS = {
   npm: ['npm', 'install', '--offline', '--no-audit', '--no-fund'],
-  pnpm: ['npx', '--yes', 'pnpm@12', 'add', '--offline', '--store-dir', '../pnpm-store'],
+  // Offline, pnpm 12 fails on the optional binaries of other platforms.
+  pnpm: ['npx', '--yes', 'pnpm@10', 'add', '--offline', '--store-dir', '../pnpm-store'],
 }
 
 const tarballsIn = async (folder) =>
