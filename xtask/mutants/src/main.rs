@@ -249,12 +249,14 @@ fn build(tree: &Path) -> Result<Vec<Suite>> {
     let lines = text.lines().filter(|line| line.trim_start().starts_with("Executable"));
     let binaries: Vec<PathBuf> = lines.filter_map(executable).collect();
     let root = env::current_dir()?;
-    let suite = |(name, part)| {
+    let suite = |(name, part): (&'static str, &'static str)| {
+        // Each part of the simulator's tests is a binary of its own.
+        let wanted = if name == "sim" { part.trim_end_matches(':') } else { name };
         let is_it = |path: &&PathBuf| {
             let file = path.file_name().unwrap_or_default().to_string_lossy();
-            file.rsplit_once('-').is_some_and(|(file, _)| file == name)
+            file.rsplit_once('-').is_some_and(|(file, _)| file == wanted)
         };
-        let binary = binaries.iter().find(is_it).with_context(|| format!("no tests `{name}`"))?;
+        let binary = binaries.iter().find(is_it).with_context(|| format!("no tests `{wanted}`"))?;
         Ok(Suite { name, binary: root.join(binary), part })
     };
     SUITES.into_iter().map(suite).collect()
@@ -293,7 +295,7 @@ fn is_noticed(tree: &Path, suites: &[Suite], id: usize, file: &str) -> Result<bo
         let mut shell = Command::new("sh");
         // With this limit of memory (8 GB) a mutant that allocates without end is noticed, too.
         shell.args(["-c", "ulimit -v 8000000; exec \"$0\" \"$1\" --test-threads 1"]);
-        shell.arg(&suite.binary).arg(suite.part);
+        shell.arg(&suite.binary).arg(if suite.name == "sim" { "" } else { suite.part });
         // Some tests read files, from the folder of their crate.
         let folder = match suite.name {
             "sim" => "sim",
