@@ -6,4 +6,4 @@ import { launch } from './support.mjs'
 const browser = await launch()
 after(() => browser.close())
 
-testAngular('20', browser, '.')
+testAngular('22', browser, '.')
