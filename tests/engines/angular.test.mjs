@@ -1,40 +1,24 @@
 // The package in Angular's own build and dev server, as docs/bundlers.md and docs/angular.md say.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { testAngular, testSignalForms } from '../browser/angular/cases.mjs'
 import { serve } from '../browser/static.mjs'
 import { eventually, launch, openContext, openPage } from '../browser/support.mjs'
-import { freePort, packageDir, snippets } from '../node/support.mjs'
+import { freePort, snippets } from '../node/support.mjs'
 import { answers, block } from '../relay/app-server.mjs'
 import { folderWith, start } from '../relay/support.mjs'
+import { install } from './projects.mjs'
 
 const env = { ...process.env, CI: '1', NG_CLI_ANALYTICS: 'false' }
 const npx = (cwd, ...args) => execFileSync('npx', args, { cwd, encoding: 'utf8', env })
-
-const install = async (name) => {
-  const to = path.resolve(packageDir, '../..', name)
-  await cp(new URL(name, import.meta.url), to, { recursive: true })
-  await rm(path.join(to, 'node_modules/conflux-wasm'), { recursive: true, force: true })
-  npx(
-    to,
-    '--yes',
-    'pnpm@12',
-    'install',
-    '--frozen-lockfile',
-    '--ignore-scripts',
-    '--config.node-linker=hoisted',
-  )
-  return to
-}
 
 const oldest = await install('angular-19')
 const withSignalForms = await install('angular-21')
 const folder = await install('angular')
 const inside = (name) => path.join(folder, name)
-await cp(packageDir, inside('node_modules/conflux-wasm'), { recursive: true })
 const main = await readFile(inside('main.ts'), 'utf8')
 const asset = await block('bundlers', 'conflux_bg.wasm', 'json')
 const guide = await snippets('docs/angular.md', 'ts')

@@ -28,7 +28,7 @@ export const install = async (name) => {
   // Svelte's Vite plugin bundles every listed package that has `svelte` as a peer dependency, unless
   // it is told not to.
   const manifest = JSON.parse(await readFile(inside('package.json'), 'utf8'))
-  const dependencies = { 'conflux-wasm': '*' }
+  const dependencies = { ...manifest.dependencies, 'conflux-wasm': '*' }
   await writeFile(inside('package.json'), JSON.stringify({ ...manifest, dependencies }))
   return folder
 }

@@ -5,12 +5,13 @@ import path from 'node:path'
 import { it } from 'node:test'
 import { compile, root, run } from './project.mjs'
 
-for (const version of ['typescript-5.0', 'typescript', 'typescript-7']) {
+for (const version of ['typescript-5.0', 'typescript-5', 'typescript', 'typescript-7']) {
   it(`the three files of docs/typescript.md compile with ${version}`, () =>
     compile(version, 'tsconfig.versions.json'))
 }
 
-it("a server's types compile with TypeScript 6", () => compile('typescript', 'tsconfig.node.json'))
+it("a server's types compile with TypeScript 5", () =>
+  compile('typescript-5', 'tsconfig.node.json'))
 
 it('docs/api is what `cargo xtask reference` writes', () => {
   const written = path.join(root, 'reference')

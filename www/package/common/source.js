@@ -15,9 +15,8 @@
  * @property {{ state: object, status: SharedStatus }} first What a server renders.
  * @property {{ view?: unknown }} [rendered] The first view of `withFirstView`.
  * @property {(maySuspend: boolean) => () => () => unknown} own Keeps a new handle from opening its
- *   document by itself.
- *   Returns a function that opens the document, and that in turn returns a function that releases
- *   it.
+ *   document by itself, and with `maySuspend` lets `ready()` open it. Returns a function that opens
+ *   the document, and that in turn returns a function that releases it.
  */
 
 export const INTERNALS = Symbol.for('conflux.shared')

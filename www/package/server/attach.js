@@ -24,7 +24,6 @@ const listener = () => {}
  */
 const claimUpgrades = (server, handlers) => {
   const shouldUpgrade = Reflect.get(server, 'shouldUpgradeCallback')
-  if (!shouldUpgrade) return
   Reflect.set(server, 'shouldUpgradeCallback', (/** @type {IncomingMessage} */ request) => {
     // The default callback counts the listeners.
     server.off('upgrade', listener)
