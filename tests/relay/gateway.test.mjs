@@ -1,6 +1,7 @@
 // `createServer` on the app's port: what it takes, what it leaves to the app, and what stays private.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
 import http from 'node:http'
 import { text } from 'node:stream/consumers'
@@ -16,6 +17,13 @@ import WebSocket, { WebSocketServer } from 'ws'
 import { modulesDir } from '../modules.mjs'
 import { appServer, entry, listening, requestToken, siteOf, visitor } from './app-server.mjs'
 import { eventually } from './support.mjs'
+
+const HANDSHAKE = {
+  connection: 'upgrade',
+  upgrade: 'websocket',
+  'sec-websocket-version': '13',
+  'sec-websocket-key': `${'A'.repeat(22)}==`,
+}
 
 const echo = (socket) => socket.on('message', (data) => socket.send(data))
 
@@ -236,4 +244,36 @@ describe("a server on the app's port", { timeout: 180_000 }, () => {
     for await (const data of user) received += data.length
     assert.equal(received, total)
   })
+
+  for (const [answer, route, headers] of [
+    ['response', 'api/rooms/-/history?name=r', {}],
+    ['upgrade', 'ws?room=r', HANDSHAKE],
+  ]) {
+    it(`outlives a user who leaves as the relay's ${answer} arrives`, async (t) => {
+      const httpServer = await listen(t, http.createServer())
+      const server = await appServer(t)
+      server.attach(httpServer)
+      const { promise: forwarded, resolve } = Promise.withResolvers()
+      let user
+      const onStart = ({ response }) => (user = response)
+      subscribe('http.server.request.start', onStart)
+      t.after(() => unsubscribe('http.server.request.start', onStart))
+      httpServer.once('connection', (socket) => (user = socket))
+      const onRequest = ({ request }) => {
+        if (!request.hasHeader('x-forwarded-for')) return
+        unsubscribe('http.client.request.start', onRequest)
+        request.prependListener(answer, ({ socket }) => {
+          user.destroy()
+          resolve(socket)
+        })
+      }
+      subscribe('http.client.request.start', onRequest)
+
+      const site = siteOf(httpServer)
+      await once(http.get(`${site}/conflux/${route}`, { headers, agent: false }), 'error')
+      const toRelay = await forwarded
+      await eventually(() => toRelay.destroyed)
+      assert.equal(await visitor(t, site, 'ann').perform('append', [1]), 1)
+    })
+  }
 })

@@ -2,7 +2,7 @@
 // slows the relay's socket down, whose queue has a limit.
 import http from 'node:http'
 import https from 'node:https'
-import { pipeline } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
 import { claimsOf } from '../common/login.js'
 import { TOKEN_HEADER } from '../common/relay-http.js'
 
@@ -104,7 +104,7 @@ export const forwardRequest = (target, request, response) => {
   outgoing.on('response', (incoming) => {
     const headers = { 'content-type': 'text/plain', ...headersOf(incoming, RESPONSE_HEADERS) }
     response.writeHead(incoming.statusCode ?? 502, headers)
-    pipeline(incoming, response, () => {})
+    pipeline(incoming, response).catch(() => outgoing.destroy())
   })
   if (hasBody) request.pipe(outgoing)
   else outgoing.end()
@@ -129,8 +129,9 @@ export const forwardUpgrade = (target, request, socket, head) => {
     if (head.length > 0) relay.write(head)
     for (const end of [socket, relay]) end.setNoDelay().setTimeout(STALLED, () => end.destroy())
     // The relay counts a connection only until it has closed it, so the user's must end too.
-    socket.on('close', () => relay.destroy())
-    pipeline(relay, socket, () => socket.destroy())
+    const close = () => [socket, relay].forEach((end) => end.destroy())
+    socket.on('close', close)
+    pipeline(relay, socket).then(close, close)
     socket.pipe(relay)
   })
 }
