@@ -55,7 +55,7 @@ export const fetchDirectly = async (url, init = {}) => {
  * @param {any} [Socket] The app's class.
  */
 export const socketClassFor = (relay, Socket) => {
-  if (!relay) return Socket ?? globalThis.WebSocket ?? BundledSocket
+  if (!relay) return Socket ?? globalThis.WebSocket
   /** @param {string} url */
   const locate = (url) => url.replace(/:\d+/, `:${new URL(relay.url).port}`)
   return class WebSocket extends (Socket ?? BundledSocket) {
