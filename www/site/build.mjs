@@ -55,7 +55,11 @@ const home = async () => {
 /** Bundled, and with everything preloaded, because each level of imports costs a round trip. */
 const demo = async () => {
   const outdir = path.join(site, 'demo')
-  copy(source('../demo'), outdir, ['crashed.html', 'icon.svg', 'style.css'])
+  copy(source('../demo'), outdir, ['board.css', 'crashed.html', 'icon.svg', 'style.css'])
+  const scripts = readdirSync(source('../demo')).filter((name) => name.endsWith('.js'))
+  copy(source('../demo'), path.join(outdir, 'source'), scripts)
+  const code = readFileSync(source('../demo/code.html'), 'utf8')
+  writeFileSync(path.join(outdir, 'code.html'), code.replace('data-folder="', '$&source/'))
   copy(conflux, outdir, RUNTIME)
   const { metafile } = await esbuild.build({
     ...options,
