@@ -100,7 +100,7 @@ const playground = async () => {
     outdir,
     format: 'iife',
     target: 'es2022',
-    define: { 'import.meta.url': '""' },
+    define: { 'import.meta.url': '""', 'process.env.NODE_ENV': '"development"' },
   })
 }
 
