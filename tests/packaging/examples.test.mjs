@@ -212,7 +212,7 @@ describe('examples', () => {
     await shows(three, 'Player 2 has won')
     await two.reload()
     await two.click('text=Play again')
-    await shows(three, 'Take a seat to play')
+    await shows(three, 'A player is waiting')
     await stop()
 
     // With short turns, a player who leaves loses.

@@ -11,7 +11,7 @@ const TURN_TIME = 60_000
  * `players`: at most two, each with `user`, the sealed `hand` and its `size`. `game`: the id of this
  * deal. `deck`: the sealed `cards` and their `size`. `top`: the last card that was played. `turn`: the
  * number of the player who is next. `timer`: the `id` and the `due` time of that turn. `isLate`: its
- * player has lost by running out of time.
+ * player has lost by running out of time. `waiting`: the user who has a seat for the next game.
  */
 const empty = {
   players: [],
@@ -21,12 +21,15 @@ const empty = {
   turn: 0,
   timer: null,
   isLate: false,
+  waiting: null,
 }
 
 const reduce = (state = empty, action) => {
   switch (action?.type) {
     case 'SIT':
-      return { ...state, players: [{ user: action.user, hand: null, size: 0 }] }
+      return { ...state, waiting: action.user }
+    case 'STAND':
+      return state.waiting === action.user ? { ...state, waiting: null } : state
     case 'DEAL': {
       const { players, game, deck, top, timer } = action
       return { ...empty, players, game, deck, top, timer }
@@ -39,8 +42,6 @@ const reduce = (state = empty, action) => {
     }
     case 'TIME_UP':
       return { ...state, timer: null, isLate: true }
-    case 'AGAIN':
-      return empty
     default:
       return state
   }
@@ -107,15 +108,15 @@ const onTurn = (move) =>
   }
 
 const methods = {
-  /** The second player to sit down starts the game. */
+  /** The second player to sit down starts a game. Until then, the last result stays. */
   sit() {
-    const users = this.getProvisionalState().players.map(({ user }) => user)
+    const state = this.getProvisionalState()
     const user = this.performer.claims.sub
-    if (users.includes(user)) return null
-    if (users.length === 2) return new Error('Two others are playing.')
-    if (users.length === 0) return { type: 'SIT', user }
+    if (state.game !== null && !isOver(state)) return new Error('A game is running.')
+    if (state.waiting === user) return null
+    if (!state.waiting) return { type: 'SIT', user }
     const [game, cards] = [this.performId, shuffledDeck()]
-    const players = [...users, user].map((it) =>
+    const players = [state.waiting, user].map((it) =>
       sealHand(this, game, it, cards.splice(0, HAND_SIZE)),
     )
     const top = cards.pop()
@@ -137,13 +138,6 @@ const methods = {
   timeUp() {
     const { timer } = this.getProvisionalState()
     return timer && this.now >= timer.due ? { type: 'TIME_UP' } : null
-  },
-  again() {
-    const state = this.getProvisionalState()
-    const isPlayer = state.players.some(({ user }) => user === this.performer.claims.sub)
-    return isOver(state) && isPlayer
-      ? { type: 'AGAIN' }
-      : new Error('The players can start again when the game is over.')
   },
 }
 
