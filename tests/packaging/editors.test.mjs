@@ -2,85 +2,24 @@
 // example with 200 ms of latency. `CONFLUX_SHOTS=FOLDER` saves screenshots.
 // `CONFLUX_ENGINE` selects the browser.
 import assert from 'node:assert/strict'
-import { once } from 'node:events'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
-import http from 'node:http'
-import { createRequire } from 'node:module'
-import { connect, createServer } from 'node:net'
 import path from 'node:path'
-import { pipeline } from 'node:stream'
-import { after, it } from 'node:test'
-import { pathToFileURL } from 'node:url'
+import { it } from 'node:test'
 import { pasteImage } from '../browser/paste.mjs'
-import { launch } from '../browser/support.mjs'
-import { freePort, snippets, startRelay } from '../node/support.mjs'
+import { snippets, startRelay } from '../node/support.mjs'
 import { eventually, folderWith, program, run } from '../relay/support.mjs'
 import {
-  acceptDialogs,
-  activate,
-  click,
-  load,
-  openProfile,
-  type,
-  valueOf,
-  waitFor,
-} from './pages.mjs'
-
-const folder = process.env.CONFLUX_PACKAGING
-const vite = await import(
-  pathToFileURL(createRequire(path.join(folder, 'package.json')).resolve('vite')).href
-)
-const browser = await launch()
-after(() => browser.close())
-
-/** A TCP proxy that delays each direction by 100 ms, and refuses connections while `isDown`. */
-const slowLink = async (t, port) => {
-  const sockets = new Set()
-  const link = { isDown: false, cut: () => sockets.forEach((socket) => socket.destroy()) }
-  const server = createServer((page) => {
-    if (link.isDown) return page.destroy()
-    const relay = connect(port, '127.0.0.1')
-    for (const [from, to] of [
-      [page, relay],
-      [relay, page],
-    ]) {
-      sockets.add(from.setNoDelay())
-      from.on('data', (data) => setTimeout(() => to.write(data), 100))
-      from.on('close', () => setTimeout(() => to.destroy(), 100))
-      from.on('error', () => {})
-    }
-  })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  t.after(() => {
-    link.cut()
-    server.close()
-  })
-  return Object.assign(link, { port: server.address().port })
-}
-
-/**
- * A site's address for one device. The routes of `createServer` go through the link, and the pages
- * do not, as if a service worker had them.
- */
-const throughLink = async (t, port, link) => {
-  const server = http.createServer((request, response) => {
-    const { url: path, method, headers } = request
-    const target = { host: '127.0.0.1', port: path.startsWith('/conflux/') ? link.port : port }
-    const forwarded = http.request({ ...target, path, method, headers }, (answer) =>
-      answer.pipe(response.writeHead(answer.statusCode, answer.headers)),
-    )
-    request.pipe(forwarded).on('error', () => response.destroy())
-  })
-  server.on('upgrade', ({ url, headers }, page) => {
-    const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`)
-    const site = connect(link.port, '127.0.0.1').setNoDelay()
-    site.write(`GET ${url} HTTP/1.1\r\n${lines.join('')}\r\n`)
-    pipeline(page, site, page, () => {})
-  })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  t.after(() => server.close().closeAllConnections())
-  return `http://127.0.0.1:${server.address().port}`
-}
+  CODE,
+  TEXT,
+  expectLines,
+  folder,
+  moveTo,
+  newProfile,
+  openDevice,
+  preview,
+  throughLink,
+} from './editor-pages.mjs'
+import { acceptDialogs, activate, click, load, type, valueOf, waitFor } from './pages.mjs'
 
 /** A Vite plugin that sets a page's `globalThis.relay` to the `relay` in its query. */
 const relayFromQuery = {
@@ -91,26 +30,6 @@ const relayFromQuery = {
       children: "globalThis.relay = new URLSearchParams(location.search).get('relay') ?? undefined",
     },
   ],
-}
-
-/** Builds an app with Vite, and serves the build. Returns its port. */
-const preview = async (t, config) => {
-  const [options, port] = [{ logLevel: 'error', ...config }, await freePort()]
-  await vite.build(options)
-  const server = await vite.preview({
-    ...options,
-    preview: { host: '127.0.0.1', port, strictPort: true },
-  })
-  t.after(() => server.close())
-  return port
-}
-
-const newProfile = (t) => openProfile(t, browser, { viewport: { width: 1100, height: 720 } })
-
-/** Opens a page on a device of its own, whose slow link leads to this port. */
-const openDevice = async (t, port, addressOf) => {
-  const [{ firstPage }, link] = [await newProfile(t), await slowLink(t, port)]
-  return Object.assign(await load(await firstPage(), await addressOf(link)), { link })
 }
 
 const commandIn =
@@ -147,36 +66,6 @@ const serveWorkspace = async (t) => {
   }
 }
 
-const [TEXT, CODE] = ['.tiptap', '.cm-content']
-
-/** Waits until an editor has these lines. The names of carets do not count. */
-const expectLines = async (pages, editor, expected) => {
-  const read = ([editor, expected]) => {
-    const copy = document.querySelector(editor).cloneNode(true)
-    copy
-      .querySelectorAll('.collaboration-carets__caret, .cm-ySelectionCaret')
-      .forEach((caret) => caret.remove())
-    const lines = [...copy.querySelectorAll('p, h2, .cm-line')].map((line) => line.textContent)
-    return expected ? String(lines) === String(expected) : lines
-  }
-  for (const page of pages) {
-    await waitFor(page, editor)
-    await page
-      .waitForFunction(read, [editor, expected], { timeout: 30_000, polling: 50 })
-      .catch(() => {})
-    assert.deepEqual(await page.evaluate(read, [editor]), expected)
-  }
-}
-/** Not with keys, because ProseMirror ignores a move to the start just after it gets the focus. */
-const moveTo = (page, place) =>
-  page.evaluate(
-    ([selector, place]) => {
-      const { editor } = document.querySelector(selector)
-      editor.view.focus()
-      editor.commands.focus(place)
-    },
-    [TEXT, place],
-  )
 const shot = (page, name) =>
   process.env.CONFLUX_SHOTS &&
   page.screenshot({ path: path.join(process.env.CONFLUX_SHOTS, `workspace-${name}.png`) })
@@ -271,6 +160,7 @@ it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a r
 })
 
 it('workspace', async (t) => {
+  const DELETED = 'This document was deleted.'
   const { address, newDevice, command } = await serveWorkspace(t)
   const status = (page, text) => waitFor(page, 'output', { text })
   const welcome = (page) =>
@@ -291,8 +181,9 @@ it('workspace', async (t) => {
   const deleteDocument = async (page, viewers, title) => {
     await acceptDialogs(page)
     await click(page, '#delete')
+    await welcome(page)
     for (const viewer of viewers) {
-      await welcome(viewer)
+      if (viewer !== page) await waitFor(viewer, '[role=status]', { text: DELETED })
       await waitFor(viewer, 'nav span', { text: title, isGone: true })
     }
   }
@@ -330,13 +221,19 @@ it('workspace', async (t) => {
     await showsImage(tabs[1])
     await Promise.all(tabs.map((tab) => tab.close()))
     const tab = await openTab()
-    await expectLines([tab], TEXT, ['No server'])
+    await expectLines([tab], TEXT, ['No server', ''])
     await showsImage(tab)
     await addDocument(tab, 'Draft')
     await tab.evaluate(pasteImage, [TEXT, 480])
+    const draft = await tab.evaluate('location.hash')
     await moveImage(tab, 'Draft', 'Final')
     await activate(tab, 'nav span', 'Final')
     await showsImage(tab)
+    await tab.evaluate(`location.hash = '${draft}'`)
+    await waitFor(tab, '[role=status]', {
+      text: 'This document was deleted, or its link is wrong.',
+    })
+    await waitFor(tab, 'article[hidden]')
   })
 
   // CodeMirror shares a caret only from a window with the focus. In WebKit that is the last one.
@@ -478,8 +375,10 @@ it('workspace', async (t) => {
     const link = await ann.evaluate('location.href')
     await activate(ben, 'nav span', 'Launch plan')
     await deleteDocument(ben, pages, 'Launch plan')
+    await ann.goto('about:blank')
     await ann.goto(link)
-    await welcome(ann)
+    await waitFor(ann, '[role=status]', { text: DELETED })
+    await waitFor(ann, 'article[hidden]')
   })
 
   await t.test('an image that is moved to another document outlives the first one', async () => {
@@ -529,12 +428,14 @@ it('workspace', async (t) => {
     await activate(ann, 'nav span', 'Welcome')
     await welcome(ann)
     await ann.reload()
+    await status(ann, 'Offline')
+    await activate(ben, 'nav span', 'Train')
+    await waitFor(ben, 'nav [aria-current] span', { text: 'Train' })
     ann.link.isDown = false
-    await status(ann, 'Unsent edits elsewhere')
-    await ann.setViewportSize?.({ width: 390, height: 760 })
-    await shot(ann, 'unsent')
-    await activate(ann, 'nav span', 'Train')
-    await expectLines([ann], TEXT, ['Unsent'])
     await status(ann, 'Saved')
+    // Whatever she has not sent by now never arrives.
+    ann.link.isDown = true
+    ann.link.cut()
+    await expectLines([ben], TEXT, ['Unsent'])
   })
 })

@@ -1,6 +1,6 @@
 // Devices share the workspace through server.js. Built with `--mode tabs`, it needs no server, and
 // the tabs of one browser share it.
-const hasServer = import.meta.env.MODE !== 'tabs'
+export const hasServer = import.meta.env.MODE !== 'tabs'
 
 /**
  * The options of the room or cluster with this name.

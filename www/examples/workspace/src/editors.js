@@ -70,5 +70,5 @@ export const openDocument = (id, user) => {
     // This destroys the provider too, which first sends what is pending.
     doc.destroy()
   }
-  return { id, room, provider, editor, close }
+  return { id, room, provider, editor, close, isDeleted: false }
 }

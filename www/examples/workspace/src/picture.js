@@ -11,9 +11,14 @@ export const picture = (files, room, onError) => {
   /** @type {(editor: import('@tiptap/core').Editor, blobs: File[], at?: number) => void} */
   const insert = (editor, blobs, at) => {
     const images = blobs.filter(({ type }) => type.startsWith('image/'))
+    if (images.length === 0) return
     Promise.all(images.map((blob) => files.add(blob))).then((added) => {
       const content = added.map((file) => ({ type: 'picture', attrs: { file } }))
-      editor.commands.insertContentAt(at ?? editor.state.selection, content)
+      editor
+        .chain()
+        .setMeta('paste', true)
+        .insertContentAt(at ?? editor.state.selection, content)
+        .run()
     }, onError)
   }
   return Node.create({
@@ -41,6 +46,12 @@ export const picture = (files, room, onError) => {
         })
       }
       return html
+    },
+    // A pasted image can end up selected, and the next key would replace it.
+    onUpdate({ transaction }) {
+      const { node, to } = this.editor.state.selection
+      if (node && transaction.getMeta('paste'))
+        this.editor.commands.insertContentAt(to, { type: 'paragraph' })
     },
     addNodeView:
       () =>

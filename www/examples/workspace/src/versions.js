@@ -5,19 +5,58 @@ import Collaboration from '@tiptap/extension-collaboration'
 import StarterKit from '@tiptap/starter-kit'
 import { openFiles } from 'conflux-wasm/files'
 import { openHistory, timeline } from 'conflux-wasm/history'
+import { createEdit } from 'conflux-wasm/text'
 import { toDoc } from 'conflux-wasm/yjs'
 import { picture } from './picture.js'
 import { User } from './user.js'
 
 const dialog = document.querySelector('dialog')
+const pastCode = dialog.querySelector('pre')
 
 /** @param {ReturnType<typeof import('./editors.js').openDocument>} current */
 export const showVersions = async ({ room, provider, editor }) => {
-  const history = await openHistory(provider.node)
+  const opening = openHistory(provider.node)
   /** @type {Editor | undefined} */
   let past
+  const isOpen = () => dialog.open && element.isConnected
+
+  const onRestore = async () => {
+    const [code, content, text] = [
+      provider.doc.getText('code'),
+      past.getJSON(),
+      pastCode.textContent,
+    ]
+    const restore = () => {
+      editor.commands.setContent(content)
+      const [{ at, remove, insert }] = createEdit(code.toString(), text).steps
+      code.applyDelta([{ retain: at }, { delete: remove.length }, { insert }])
+    }
+    restore()
+    if (provider.wsconnected) {
+      // If two users restore at once, both insert the old text. A second pass removes one copy.
+      provider.once('connection-close', () => isOpen() && dialog.close())
+      await provider.node.settled()
+      if (isOpen()) restore()
+    }
+    if (isOpen()) dialog.close()
+  }
+  const authorOf = ({ performer }) =>
+    User.safeParse(provider.doc.getMap('authors').get(performer?.id)).data
+  const [nameOf, colorOf] = [(entry) => authorOf(entry)?.name, (entry) => authorOf(entry)?.color]
+  // The timeline shows why a history cannot be opened.
+  const element = timeline(opening, { nameOf, colorOf, onRestore })
+  dialog.querySelector('#timeline').replaceChildren(element)
+  pastCode.textContent = 'Loading…'
+  dialog.onclose = () => {
+    opening.then((history) => history.close()).catch(() => {})
+    past?.destroy()
+  }
+  dialog.showModal()
+
+  const history = await opening.catch(() => {})
+  if (!isOpen()) return
   const render = () => {
-    const doc = toDoc(history.getState())
+    const doc = toDoc(history?.getState())
     past?.destroy()
     past = new Editor({
       element: dialog.querySelector('#past'),
@@ -28,24 +67,8 @@ export const showVersions = async ({ room, provider, editor }) => {
         Collaboration.configure({ document: doc }),
       ],
     })
-    dialog.querySelector('pre').textContent = doc.getText('code').toString()
+    pastCode.textContent = doc.getText('code').toString()
   }
-  const onRestore = () => {
-    const [code, text] = [provider.doc.getText('code'), dialog.querySelector('pre').textContent]
-    editor.commands.setContent(past.getJSON())
-    if (code.toString() !== text) code.applyDelta([{ delete: code.length }, { insert: text }])
-    dialog.close()
-  }
-  history.subscribe(render)
+  history?.subscribe(render)
   render()
-  const authorOf = ({ performer }) =>
-    User.safeParse(provider.doc.getMap('authors').get(performer?.id)).data
-  const [nameOf, colorOf] = [(entry) => authorOf(entry)?.name, (entry) => authorOf(entry)?.color]
-  const element = timeline(history, { nameOf, colorOf, onRestore })
-  dialog.querySelector('#timeline').replaceChildren(element)
-  dialog.onclose = () => {
-    history.close()
-    past.destroy()
-  }
-  dialog.showModal()
 }
