@@ -180,6 +180,20 @@ impl Run {
         self.lab.clicks() != self.given
     }
 
+    /// When something was done or will be done.
+    #[wasm_bindgen(js_name = clickTimes)]
+    pub fn click_times(&self) -> Vec<f64> {
+        self.lab.clicks().iter().map(|(at, _)| *at as f64).collect()
+    }
+
+    /// The present state in plain words.
+    ///
+    /// # Errors
+    /// Never.
+    pub fn situation(&self) -> Result<JsValue> {
+        data(&self.lab.situation())
+    }
+
     fn draw(&mut self) -> Result {
         self.seen = self.lab.see();
         self.stage.draw(&self.seen, self.lab.now() as f64)

@@ -9,11 +9,14 @@
 //!   that node". So a scene survives most changes of the core. It also says what must be true in
 //!   it, which `sim/tests/lab.rs` checks. A link has a hash of what its author saw; if this core
 //!   leads elsewhere, the page says so.
+//! - **Off the script, the state is described** (`situation`): who reaches a majority, and what
+//!   follows. That text is computed from the run, so it is also true after going back.
 //! - **What breaks is made shorter** (`shorter`): the run is repeated with fewer and fewer clicks,
 //!   as in delta debugging. The page lists the clicks that are enough.
 //! - **The known mistakes** are in the lab's module and in the demo's quick build, and not in the
 //!   package.
 
+mod faults;
 mod film;
 mod link;
 mod mistakes;
@@ -22,6 +25,7 @@ mod plays;
 mod room;
 mod scenes;
 mod shorter;
+mod situation;
 mod story;
 
 use std::cell::Cell;
@@ -36,6 +40,7 @@ pub use self::link::{Begin, Link, VERSION};
 pub use self::mistakes::{Known, known_mistakes};
 pub use self::scenes::{Listed, SCENES, TOUR, find};
 pub use self::shorter::Shorter;
+pub use self::situation::Situation;
 use self::story::Told;
 pub use self::story::{Broken, Line};
 use crate::clock::Micros;
@@ -237,7 +242,7 @@ impl Lab {
         let result = match click {
             Some((at, click)) if event.is_none_or(|event| event > at) => {
                 self.world.wait(self.began + at);
-                let says = self.says(click);
+                let (says, before) = (self.says(click), self.world.view());
                 let result = failure(|| match click {
                     Click::Mistake(nth) => {
                         set_mistake(nth);
@@ -245,6 +250,9 @@ impl Lab {
                     }
                     click => self.world.click(click),
                 });
+                if let Some(text) = faults::line(click, &before, &self.world.view()) {
+                    self.told.note_fault(at, text);
+                }
                 // Whoever enters a room has a name only then.
                 let enters = matches!(click, Click::Restart(_));
                 self.did.push(if enters { self.says(click) } else { says });
@@ -398,7 +406,7 @@ impl Lab {
 
     /// Whether somebody was told something with these words at this place.
     fn has_said(&self, place: usize, words: &str) -> bool {
-        let own = self.told.lines().iter().filter(|line| line.place == place);
+        let own = self.told.lines().iter().filter(|line| line.place == Some(place));
         own.filter(|line| line.kind == "answer").any(|line| line.text.contains(words))
     }
 
@@ -447,7 +455,7 @@ impl Lab {
         let now = self.now();
         let said = |place| {
             let recent = self.told.lines().iter().rev().take_while(|line| line.at + ANSWER > now);
-            let mut own = recent.filter(|line| line.place == place && line.kind == "answer");
+            let mut own = recent.filter(|line| line.place == Some(place) && line.kind == "answer");
             let line = own.next().map_or("", |line| &line.text);
             let text = &line[line.find(['✓', '✗', '?']).unwrap_or(0)..];
             // There is room for the beginning only. The whole is among the lines.

@@ -22,7 +22,7 @@ pub(super) fn election(d: &mut Director) {
     let first = d.who(|lab, p| lab.is(p, RoleName::PreCandidate));
     d.say(format!(
         "The election timeout of {} expires, so it requests votes from the others. The dots are \
-         messages: point at one to read it. Timeouts are randomized, so two nodes rarely start an \
+         messages: click one to read it. Timeouts are randomized, so two nodes rarely start an \
          election at the same time.",
         d.name(first)
     ));
@@ -31,8 +31,9 @@ pub(super) fn election(d: &mut Director) {
     d.claim("one node asks, and wins", leader == first && asked == 1);
     d.say(format!(
         "Three of five are a majority, and there can be only one majority. So {} is the only \
-         leader. Its heartbeats reset the other nodes' timeouts: as long as they arrive, no other \
-         node starts an election.",
+         leader, as long as its heartbeats reset the other nodes' timeouts. It starts its term \
+         with an empty entry (“no-op”), and then logs the app's first state. With “read?”, each \
+         node asks how many entries it needs to be up to date.",
         d.name(leader)
     ));
     d.wait(220);

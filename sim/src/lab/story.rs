@@ -11,11 +11,12 @@ use crate::watch::{self, Glance, Role, Watched};
 pub struct Line {
     /// When it happened, in µs since the run began.
     pub at: Micros,
-    /// Where it happened.
-    pub place: usize,
-    /// `message`, `answer` for what somebody is told, or `change` for what changes a node.
+    /// Where it happened; `None` for a fault.
+    pub place: Option<usize>,
+    /// `message`, `answer` for what somebody is told, `change` for what changes a node, or `fault`
+    /// for an injected fault and its repair.
     pub kind: &'static str,
-    /// The sentence, which begins with the name of who it is about.
+    /// The sentence. With a place, it begins with the name of who it is about.
     pub text: String,
 }
 
@@ -32,6 +33,11 @@ impl Told {
         &self.lines
     }
 
+    /// Notes a fault that the world does not report.
+    pub(super) fn note_fault(&mut self, at: Micros, text: String) {
+        self.lines.push(Line { at, place: None, kind: "fault", text });
+    }
+
     /// Notes what the last event has changed.
     pub(super) fn note(&mut self, at: Micros, world: &mut dyn Watched) {
         for watch::Told { place, who, text } in world.take_told() {
@@ -40,7 +46,7 @@ impl Told {
                 Some('✓' | '✗' | '?') => "answer",
                 _ => "change",
             };
-            self.lines.push(Line { at, place, kind, text: format!("{who} {text}") });
+            self.lines.push(Line { at, place: Some(place), kind, text: format!("{who} {text}") });
         }
         for node in 0..world.nodes() {
             let now = world.glance(node);
@@ -51,8 +57,9 @@ impl Told {
                 let before = std::mem::replace(&mut self.last[node], now);
                 let now = &self.last[node];
                 let kept = world.has_entry(node, before.last);
-                let Some(place) = now.place else { continue };
-                for text in changes(&before, now, kept) {
+                let place @ Some(_) = now.place else { continue };
+                let is_voter = || world.view().nodes[node].member == "voter";
+                for text in changes(&before, now, kept, &is_voter) {
                     let text = format!("{} {text}", now.name);
                     self.lines.push(Line { at, place, kind: "change", text });
                 }
@@ -62,15 +69,15 @@ impl Told {
 }
 
 /// What has changed on one node. `kept` says whether its log still has the entry with which it
-/// ended.
-fn changes(before: &Glance, now: &Glance, kept: bool) -> Vec<String> {
+/// ended. `is_voter` is slow, and only called when a leader steps down.
+fn changes(before: &Glance, now: &Glance, kept: bool, is_voter: &dyn Fn() -> bool) -> Vec<String> {
     let mut changes = Vec::new();
     if !before.up || !now.up {
         return changes;
     }
     let is_new_candidate = before.term != now.term && now.role == Role::Raft(RoleName::Candidate);
     if before.role != now.role || is_new_candidate {
-        changes.extend(new_role(before, now));
+        changes.extend(new_role(before, now, is_voter));
     } else if before.term != now.term && matches!(now.role, Role::Raft(_)) {
         changes.push(format!("enters term {}", now.term));
     }
@@ -102,7 +109,7 @@ fn changes(before: &Glance, now: &Glance, kept: bool) -> Vec<String> {
     changes
 }
 
-fn new_role(before: &Glance, now: &Glance) -> Option<String> {
+fn new_role(before: &Glance, now: &Glance, is_voter: &dyn Fn() -> bool) -> Option<String> {
     let term = now.term;
     Some(match now.role {
         Role::Raft(RoleName::PreCandidate) => {
@@ -115,7 +122,14 @@ fn new_role(before: &Glance, now: &Glance) -> Option<String> {
             format!("has a majority of the votes: it leads term {term}")
         }
         Role::Raft(RoleName::Follower) if before.role == Role::Raft(RoleName::Leader) => {
-            format!("steps down: it is a follower in term {term}")
+            // The core has these three reasons, and only the first changes the term.
+            if term > before.term {
+                format!("steps down: it has seen the newer term {term}")
+            } else if is_voter() {
+                "steps down: no majority has responded in time".into()
+            } else {
+                "steps down: it is no longer a voter".into()
+            }
         }
         Role::Raft(RoleName::Follower) => format!("is a follower again, in term {term}"),
         Role::Judge => "becomes the judge: it runs the methods".into(),
