@@ -1,12 +1,16 @@
 // The lab's page: time, the story, and what one does with the cluster. What happens is decided in Rust (lab/, sim/).
 import init, { Run, choice, lastPanic, lastTime } from './conflux_lab.js'
-import { happened, logs, make, message, place, seconds, show, whole } from './panels.js'
+import { $, make, patch, seconds, show } from './dom.js'
+import { network } from './network.js'
+import { happened, logs, message, place, whole } from './panels.js'
+import { showPanic, showStory } from './story.js'
 
-const $ = (id) => document.getElementById(id)
 /** How many µs pass in the cluster in one ms here, from slow to fast. */
 const SPEEDS = [4, 8, 14, 22, 34, 60, 120, 300, 1000]
 /** A step of the story that would take longer than this, in ms, is played faster. */
 const LONGEST = 9000
+/** How far the timeline reaches beyond the user's last action, in µs: enough for an election. */
+const AFTERMATH = 1_500_000
 
 await init({ module_or_path: new URL('conflux_lab_bg.wasm', import.meta.url) })
 const { version, tour, scenes, mistakes } = choice()
@@ -46,12 +50,7 @@ const call = (what) => {
     page.panic = lastPanic()
     page.playing = false
     $('play').textContent = 'Play'
-    $('kicker').textContent = 'This must never happen'
-    $('title').textContent = 'An assertion has failed, and the node has stopped.'
-    $('text').textContent = 'The core checks its own invariants. This assertion failed:'
-    $('detail').textContent = page.panic
-    $('next').replaceChildren(button('From the beginning', { 'data-do': 'reopen' }))
-    document.querySelector('.story').classList.add('broken')
+    showPanic(page.panic)
   }
   return page.panic !== null
 }
@@ -68,24 +67,26 @@ const refresh = () => {
   const told = lines.filter((line) => $('messages').checked || line.kind !== 'message')
   happened($('happened'), told.slice(-80).reverse())
   details(seen, lines)
-  story(seen)
+  if (seen.broken && page.run.isChanged() && !page.found) findShorter(page.run)
+  showStory(page, seen.broken, { version, tour, scenes })
+  $('cut').hidden = seen.cuts.length === 0
+  $('network').hidden = seen.kind !== 'cluster'
+  if (seen.kind === 'cluster') patch($('network'), network(seen, page.half))
   refreshTime()
 }
 
 const details = (seen, lines) => {
-  const { selected, half } = page
+  const { selected } = page
   const flying = seen.messages.find((it) => it.id === selected?.message)
   const at = selected?.node
-  const here = seen.places[at] && [seen.places[at], seen.nodes.filter((it) => it.place === at)]
-  const names = seen.places.map((it) => it.name)
   const own = lines.filter((line) => line.place === at)
   // Not what was said to somebody who was here before.
   const since = own.findLastIndex(({ text }) => text.endsWith(' opens'))
   const answer = own.slice(since + 1).findLast(({ kind }) => kind === 'answer')?.text
-  show($('details'), [selected, half, names, seen.cuts, seen.mistake, seen.broken, here ?? flying, answer], () => {
-    if (here) return place(at, seen, answer)
-    return flying ? message(flying, seen) : whole(seen, half, mistakes)
-  })
+  const panel = seen.places[at] ? place(at, seen, answer) : flying && message(flying, seen)
+  patch($('panel'), panel ?? whole(seen, mistakes))
+  $('details').classList.toggle('selected', Boolean(panel))
+  if (!panel && $('mistake').value !== String(seen.mistake)) $('mistake').value = seen.mistake
   // Where something is broken, the time stands still, and nothing can be done.
   if (seen.broken) for (const element of $('details').querySelectorAll('[data-click], select')) element.disabled = true
   for (const element of $('stage').querySelectorAll('[data-node], [data-message]')) {
@@ -96,50 +97,6 @@ const details = (seen, lines) => {
 }
 
 const button = (text, data, more = {}) => make('button', { type: 'button', ...data, ...more }, text)
-const primary = { className: 'primary' }
-
-/** What one can do next in the story. */
-const choices = ({ broken }) => {
-  const { scene, film, step, playing } = page
-  const next = scenes[scenes.indexOf(scene) + 1]
-  const again = button('From the beginning', { 'data-do': 'again' })
-  const over = broken ? scene?.breaks : page.run.now() >= film.end && step === film.steps.length - 1
-  if (page.run.isChanged()) return [button(scene ? 'Back to the scene' : 'From the beginning', { 'data-do': 'reopen' })]
-  if (over && next) return [button(`Next: ${next.title}`, { 'data-link': `scene=${next.id}` }, primary), again]
-  if (over || broken) return [again]
-  return [button(playing ? 'Watch …' : 'Continue', { 'data-do': 'play' }, { ...primary, disabled: playing })]
-}
-
-const kicker = ({ broken }) => {
-  const { scene, film, step } = page
-  if (broken) return 'This must never happen'
-  if (page.run.isChanged()) return 'Your own run'
-  if (!scene) return 'A run of the simulator'
-  const place = scenes.indexOf(scene) + 1
-  const which = place <= tour ? `Tour ${place} of ${tour}` : `Scene ${place} of ${scenes.length}`
-  return `${which} · ${step + 1}/${film.steps.length}`
-}
-
-const story = (seen) => {
-  const { scene, film, step, playing } = page
-  const { broken } = seen
-  document.querySelector('.story').classList.toggle('broken', Boolean(broken))
-  const expected = broken && scene?.breaks && !page.run.isChanged()
-  const found = broken ? 'The invariants are checked after every event. This one is violated.' : ''
-  const text = expected ? film.steps.at(-1).text : found || film.steps[step].text
-  const detail = broken ? `Guarantee: ${broken.promised}. Simulator output: ${broken.detail}.` : ''
-  const other = film.other
-    ? `This link was made with version ${film.other}. This is version ${version}, in which the same steps give a different result.`
-    : ''
-  const title = broken?.sentence ?? scene?.title ?? 'Anything may happen'
-  for (const [id, value] of Object.entries({ kicker: kicker(seen), title, text: other || text, detail })) {
-    if ($(id).textContent !== value) $(id).textContent = value
-  }
-  const own = broken && page.run.isChanged()
-  if (own && !page.found) findShorter(page.run)
-  show($('led'), own ? page.found : null, (found) => ledTo(found ?? {}))
-  show($('next'), [scene?.id, broken, playing, step, page.run.isChanged(), page.run.now() >= film.end], () => choices(seen))
-}
 
 /** Finds out which clicks were needed to break something, with a few tries in each frame. */
 const findShorter = (run) => {
@@ -163,28 +120,18 @@ const findShorter = (run) => {
   requestAnimationFrame(go)
 }
 
-const ledTo = ({ clicks, of, link } = {}) => {
-  if (!clicks) return []
-  const all = clicks.length === of
-  const enough = all ? 'All of these steps are needed:' : `Of ${of} things that were done, this is enough:`
-  const items = clicks.map(({ at, text }) => make('li', {}, make('span', {}, seconds(at)), text))
-  return [make('p', { className: 'hint' }, enough), make('ol', { className: 'clicks' }, ...items), ...(all ? [] : [button('Replay these steps', { 'data-link': link })])]
-}
-
 const refreshTime = () => {
   const now = page.run.now()
   const { film } = page
-  page.furthest = Math.max(page.furthest, now, film.end)
+  const own = page.run.isChanged()
+  const marks = own ? [...page.run.clickTimes()] : film.steps.map(({ at }) => at)
+  page.furthest = Math.max(page.furthest, now, film.end, own ? (marks.at(-1) ?? 0) + AFTERMATH : 0)
   const first = film.steps[0].at
   Object.assign($('line'), { min: first, max: page.furthest, value: now })
   $('clock').textContent = seconds(now)
-  show($('marks'), [first, page.furthest], () =>
-    film.steps.map(({ at }) => {
-      const mark = make('i')
-      mark.style.left = `${((at - first) / (page.furthest - first || 1)) * 100}%`
-      return mark
-    }),
-  )
+  const shown = marks.filter((at) => at >= first)
+  show($('marks'), shown.length, () => shown.map(() => make('i')))
+  for (const [i, at] of shown.entries()) $('marks').children[i].style.left = `${((at - first) / (page.furthest - first || 1)) * 100}%`
 }
 
 // ── Time ────────────────────────────────────────────────────────────────────────────────────────
@@ -195,7 +142,7 @@ let last = 0
 const ahead = (now) => {
   const { film, step } = page
   const speed = SPEEDS[$('speed').value] * film.pace
-  const stop = film.steps[step + 1]?.at ?? film.end
+  const stop = film.steps[now < film.steps[0].at ? 0 : step + 1]?.at ?? film.end
   if (page.run.isChanged() || now >= stop) return { stop: Infinity, speed }
   const usual = (stop - film.steps[step].at) / SPEEDS[4]
   return { stop, speed: speed * Math.max(1, usual / LONGEST) }
@@ -218,7 +165,7 @@ const frame = (time) => {
   if (call((run) => (changed = run.play(Math.min(now + passed * speed, stop))))) return
   const broken = page.run.isBroken()
   if (page.run.now() >= stop || broken) {
-    if (!broken && page.film.steps[page.step + 1]) page.step += 1
+    if (!broken && page.film.steps[page.step + 1]?.at === stop) page.step += 1
     setPlaying(false)
     return
   }
@@ -284,6 +231,7 @@ const openAddress = () => {
 const actions = {
   play: () => setPlaying(!page.playing),
   again: () => jump((run) => run.goTo(page.film.steps[0].at)),
+  deselect: () => select(null),
   reopen: () => open(page.scene ? `scene=${page.scene.id}` : page.link),
 }
 
@@ -292,27 +240,44 @@ const act = (click) => {
   page.found = null
   if (call((run) => run.click(click))) return
   page.furthest = 0
+  page.film.other = null
   refresh()
 }
 
-document.addEventListener('click', ({ target }) => {
+const select = (selected) => {
+  page.selected = selected
+  refresh()
+  if (!selected) return
+  $('details').scrollTop = 0
+  // On a narrow screen the controls cover the bottom of the window, so the diagram moves to the top.
+  if (getComputedStyle($('details')).position === 'fixed') $('cluster').scrollIntoView()
+  else $('details').scrollIntoView({ block: 'nearest' })
+}
+
+let lastClick
+document.addEventListener('click', ({ target, detail }) => {
   const element = target.closest('[data-click], [data-do], [data-link], [data-half], [data-node], [data-message]')
-  if (!element) return
-  const { click, do: action, link, half, node, message } = element.dataset
+  const { click, do: action, link, half, node, message } = element?.dataset ?? {}
+  // The second click of a double click may hit what the first one put there, such as Restart after Kill.
+  if (detail > 1 && !half && !(click && click === lastClick)) return
+  lastClick = click
+  if (!element) {
+    if (page.selected && !target.closest('#details, dialog, a, button, input, label')) select(null)
+    return
+  }
   if (click) act(click)
   else if (action) actions[action]()
   else if (link) {
     $('scenes').close()
     history.replaceState(null, '', `#${link}`)
     open(link)
-    $('stage').scrollIntoView({ block: 'nearest' })
-  } else {
-    if (half) page.half ^= 1 << half
-    else {
-      const selected = node ? { node: Number(node) } : { message: Number(message) }
-      page.selected = JSON.stringify(page.selected) === JSON.stringify(selected) ? null : selected
-    }
+    scrollTo(0, 0)
+  } else if (half) {
+    page.half ^= 1 << half
     refresh()
+  } else {
+    const selected = node ? { node: Number(node) } : { message: Number(message) }
+    select(JSON.stringify(page.selected) === JSON.stringify(selected) ? null : selected)
   }
 })
 document.addEventListener('change', ({ target }) => target.id === 'mistake' && act(`M${target.value}`))
@@ -326,7 +291,7 @@ for (const event of ['pointerover', 'pointerout', 'focusin']) $('stage').addEven
 $('stage').addEventListener('focusout', () => ($('tip').hidden = true))
 
 const copy = async (element, text) => {
-  const before = element.textContent
+  const before = (element.dataset.label ??= element.textContent)
   try {
     await navigator.clipboard.writeText(text)
   } catch {
@@ -354,6 +319,7 @@ addEventListener('hashchange', openAddress)
 const KEYS = { ' ': 'play', ArrowRight: 'step', ArrowLeft: 'back', Home: 'start' }
 document.addEventListener('keydown', (event) => {
   if (event.ctrlKey || event.metaKey || event.altKey || $('scenes').open) return
+  if (event.key === 'Escape') return select(null)
   const drawn = event.target.closest?.('#stage [tabindex]')
   if (drawn && (event.key === 'Enter' || event.key === ' ')) {
     event.preventDefault()

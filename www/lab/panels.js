@@ -1,27 +1,5 @@
 // The parts of the page that are plain HTML: logs, one node or message, and what happened.
-
-/** Makes an element with properties, attributes (`data-`, `aria-`) and children. */
-export const make = (tag, properties = {}, ...children) => {
-  const element = document.createElement(tag)
-  for (const [name, value] of Object.entries(properties)) {
-    if (name.includes('-')) element.setAttribute(name, value)
-    else element[name] = value
-  }
-  element.append(...children)
-  return element
-}
-
-/** Writes a panel anew if what it shows has changed. */
-const shown = new WeakMap()
-export const show = (element, data, render) => {
-  const key = JSON.stringify(data)
-  if (shown.get(element) === key) return
-  shown.set(element, key)
-  element.replaceChildren(...render(data))
-}
-
-/** A time in µs as text. */
-export const seconds = (us) => `${(us / 1e6).toFixed(3)} s`
+import { make, seconds, show } from './dom.js'
 
 export const colour = (term) => (term === 0 ? 't0' : `t${((term - 1) % 6) + 1}`)
 
@@ -46,12 +24,14 @@ export const logs = (element, { nodes: all, kind }) => {
   // Neither those that are deleted, nor places where nobody was yet.
   const nodes = all.filter(({ place, up, log }) => place !== null && (up || log.length > 0 || kind === 'cluster'))
   const data = nodes.map(({ name, up, role, member, log, base, registers }) => ({ name, up, role, member, log, base, registers }))
+  // Follow the newest entries, unless the user has scrolled back by more than a column.
+  const follows = element.scrollLeft + element.clientWidth >= element.scrollWidth - 40
   show(element, data, () => {
     const first = Math.min(...nodes.map((node) => node.log[0]?.index ?? Infinity))
     const last = Math.max(0, ...nodes.map((node) => node.log.at(-1)?.index ?? 0))
     if (last === 0) return [make('p', { className: 'hint' }, 'No node has an entry yet.')]
     const indexes = Array.from({ length: last - first + 1 }, (_, i) => first + i)
-    const head = make('tr', {}, make('th'), ...indexes.map((index) => make('th', { scope: 'col' }, String(index))), make('th', {}, 'state'))
+    const head = make('tr', {}, make('td'), ...indexes.map((index) => make('th', { scope: 'col' }, String(index))), make('th', {}, 'state'))
     const rows = nodes.map((node) => {
       const cells = indexes.map((index) => {
         const entry = node.log.find((other) => other.index === index)
@@ -72,7 +52,7 @@ export const logs = (element, { nodes: all, kind }) => {
     })
     return [make('table', {}, make('thead', {}, head), make('tbody', {}, ...rows))]
   })
-  element.scrollLeft = element.scrollWidth
+  if (follows) element.scrollLeft = element.scrollWidth
 }
 
 /** What happened, the newest first. */
@@ -108,7 +88,7 @@ const facts = (it, kind) => {
 const requests = (at, it) => {
   const x = it?.registers.find(([register]) => register === 'x')?.[1] ?? 0
   return group(
-    'Ask it to',
+    'Requests',
     button('write x', `W${at}.0`),
     button('write y', `W${at}.1`),
     button(`write x if it is ${x}`, `E${at}.0.${x}`),
@@ -146,12 +126,11 @@ const processPanel = (at, { nodes, cuts }, answer) => {
   }
   return [
     title(it.name, it.up ? (it.frozen ? 'frozen' : it.role) : 'dead', it.term),
-    facts(it, 'cluster'),
+    group('Faults', ...disturb),
+    group('Cut links', ...others.map(cut)),
+    ...(it.up ? [requests(at, it), group('Members', ...membership)] : []),
     ...told(answer),
-    ...(it.up ? [requests(at, it)] : []),
-    group('Inject a fault', ...disturb),
-    group('Its links', ...others.map(cut)),
-    ...(it.up ? [group('Ask the leader to', ...membership)] : []),
+    facts(it, 'cluster'),
   ]
 }
 
@@ -179,7 +158,7 @@ const tabPanel = (at, { nodes, places, ring }, answer) => {
   }
   if (!it.up) return [title(it.name, 'closed', 0), row(button('Open it', `S${at}`, primary))]
   const state = it.frozen ? 'frozen' : it.visible ? 'open' : 'hidden'
-  return [title(it.name, state, own?.term ?? 0), ...about, ...told(answer), requests(at, own), group('Inject a fault', ...pageButtons(at, it))]
+  return [title(it.name, state, own?.term ?? 0), group('Faults', ...pageButtons(at, it)), requests(at, own), ...told(answer), ...about]
 }
 
 /** A guest of a room, or the relay. */
@@ -188,13 +167,13 @@ const roomPanel = (at, { nodes, places, ring, cuts }, answer) => {
   if (at >= ring) {
     const click = place.up ? button('Kill it', `K${at}`) : button('Start it again', `S${at}`, primary)
     const hint = 'The relay stores the room’s log and chooses the judge. It runs no application code.'
-    return [title(it.name, place.up ? '' : 'dead', it.term), make('p', { className: 'hint' }, hint), facts(it, 'room'), row(click)]
+    return [title(it.name, place.up ? '' : 'dead', it.term), row(click), make('p', { className: 'hint' }, hint), facts(it, 'room')]
   }
   if (!place.up) return [title('An empty slot', '', 0), row(button('Somebody enters the room', `S${at}`, primary))]
   const offline = cuts.some(([page]) => page === at)
   const network = button(offline ? 'Reconnect it' : 'Cut its network', `${offline ? 'J' : 'C'}${at}.${ring}`)
   const state = place.frozen ? 'frozen' : it.role
-  return [title(it.name, state, it.term), facts(it, 'room'), ...told(answer), requests(at, it), group('Inject a fault', ...pageButtons(at, place, network))]
+  return [title(it.name, state, it.term), group('Faults', ...pageButtons(at, place, network)), requests(at, it), ...told(answer), facts(it, 'room')]
 }
 
 /** What there is at one place, and what one can do there. */
@@ -210,31 +189,21 @@ export const message = (it, { kind }) => [
 ]
 
 const disturbMessage = (it) =>
-  group('Inject a fault', button('Drop it', `L${it.id}`), button('Delay it', `D${it.id}`), button('Duplicate it', `R${it.id}`))
-
-const halves = ({ nodes, cuts }, half) => [
-  make(
-    'div',
-    { className: 'row' },
-    ...nodes.map((it, i) => make('button', { type: 'button', 'data-half': String(i), 'aria-pressed': String((half & (1 << i)) !== 0) }, it.name)),
-  ),
-  make('div', { className: 'row' }, button('Partition', `P${half}`, { disabled: half === 0 }), button('Reconnect all links', 'H', { disabled: cuts.length === 0 })),
-]
+  group('Faults', button('Drop it', `L${it.id}`), button('Delay it', `D${it.id}`), button('Duplicate it', `R${it.id}`))
 
 const HINTS = {
-  cluster: 'Click a node or a message in the diagram. Or partition the cluster: choose the nodes on one side.',
+  cluster: 'Click a node in the diagram to kill it or to write to it, or click a message to drop it.',
   browser: 'Click a tab (open or closed) or a message in the diagram.',
   room: 'Click a guest, an empty slot, the relay or a message in the diagram.',
 }
 
 /** What one can do with the whole. */
-export const whole = (seen, half, mistakes) => [
+export const whole = (seen, mistakes) => [
   make('h2', {}, 'Break something'),
   make('p', { className: 'hint' }, seen.broken ? 'The simulation has stopped here. Step back to try something else.' : HINTS[seen.kind]),
-  ...(seen.kind === 'cluster' ? halves(seen, half) : []),
   make(
     'label',
-    { className: 'group' },
+    { className: 'bug' },
     make('span', {}, 'Or inject a bug into the code, and see what breaks:'),
     make(
       'select',
@@ -242,7 +211,7 @@ export const whole = (seen, half, mistakes) => [
       make('option', { value: '0' }, 'No bug: the released code'),
       ...mistakes
         .filter((known) => (known.kind === seen.kind && !known.seldom) || known.number === seen.mistake)
-        .map(({ number, name, text }) => make('option', { value: String(number), selected: number === seen.mistake, title: name }, text)),
+        .map(({ number, name, text }) => make('option', { value: String(number), title: name }, text)),
     ),
   ),
 ]
