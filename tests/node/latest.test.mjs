@@ -205,3 +205,27 @@ it('sends a held perform as soon as a different one follows', async (t) => {
   await node.settled()
   assert.deepEqual(node.getState(), ['a', 'b', 'c'])
 })
+
+it('hands back the arguments that were sent, and only the newest value of a series', async (t) => {
+  const node = await follower(t)
+  const events = []
+  node.on('rejected', ({ args }) => events.push(args))
+  const handedBack = () => node.status().handedBack.map(({ args }) => args[1])
+  const type = async (letters, options) => {
+    node.simulate({ isolated: true })
+    const performs = [...letters].map((letter) => node.perform('refuse', ['no', letter], options))
+    node.simulate({ isolated: false })
+    await Promise.allSettled(performs)
+  }
+  const combine = ([why, earlier], [, later]) => [why, earlier + later]
+  await type('words', { latest: 'text', combine })
+  await type('more', { latest: 'text', combine })
+  assert.equal(handedBack().join(''), 'wordsmore')
+  assert.deepEqual(events[0], ['no', handedBack()[0]])
+
+  for (const entry of node.status().handedBack) entry.dismiss()
+  await type('123', { latest: 'slider' })
+  assert.deepEqual(handedBack(), ['3'])
+  await type('456', { latest: 'slider' })
+  assert.deepEqual(handedBack(), ['6'])
+})

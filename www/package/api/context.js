@@ -145,8 +145,6 @@ export class Context {
    * @type {Map<string, number>}
    */
   rejections = new Map()
-  /** @type {Error | undefined} The performs that a `latest` one has replaced share its error. */
-  lastRejection
   /** A background node has emitted `rejected` for each pending perform, and is closing. */
   hasHandedBack = false
   /**

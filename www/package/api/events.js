@@ -2,6 +2,7 @@
 import { call, fail, nameOfCall, reportUnhandled, withApplied } from '../common/errors.js'
 import { wantsCopy } from '../common/listeners.js'
 
+/** @import { Series } from './tickets.js' */
 /** @import { Context, EventName } from './context.js' */
 /** @typedef {{ name: string, args: unknown, version: number, error: Error }} Refusal */
 
@@ -40,22 +41,25 @@ export const notifySubscribers = (context) => {
 
 /**
  * Adds a rejected perform to the node's list. Documents and stores add theirs in their own terms.
- * @type {(context: Context, refusal: Refusal) => void}
+ * With a `series`, it replaces the one that was last added for that.
+ * @type {(context: Context, refusal: Refusal, series?: Series) => void}
  */
-export const handBack = ({ machine, handedBack }, { name, args, error }) => {
-  if (!machine.hooks.plain) handedBack.add(withApplied(error), { method: name, args })
+export const handBack = ({ machine, handedBack }, { name, args, error }, series) => {
+  if (machine.hooks.plain) return
+  series?.handedBack?.dismiss()
+  const entry = handedBack.add(withApplied(error), { method: name, args })
+  if (series) series.handedBack = entry
 }
 
 /**
  * Emits `rejected` for a perform whose promise has rejected, unless an equal error has just
  * occurred, the perform is stored and will be sent, or it has been handed back already.
- * @type {(context: Context, refusal: Refusal) => void}
+ * @type {(context: Context, refusal: Refusal, series?: Series) => void}
  */
-export const emitRejected = (context, refusal) => {
+export const emitRejected = (context, refusal, series) => {
   const { rejections, tickets } = context
   if (tickets.stored.has(refusal.error) || context.hasHandedBack) return
-  if (refusal.error !== context.lastRejection) handBack(context, refusal)
-  context.lastRejection = refusal.error
+  handBack(context, refusal, series)
   const now = Date.now()
   for (const [message, time] of rejections) if (now - time > SAME_CAUSE) rejections.delete(message)
   const isNew = !rejections.has(refusal.error.message)

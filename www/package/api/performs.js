@@ -7,6 +7,7 @@ import { badArgument } from '../common/options.js'
 import { emitProvisional, notice, resetField } from './events.js'
 
 /** @import { Callback, Context } from './context.js' */
+/** @import { Pending } from './tickets.js' */
 /** @import { PerformOptions } from '../types/index.js' */
 
 /** The core's key for a perform that waits for `amend`. */
@@ -20,7 +21,7 @@ const DEPENDENT = 2 ** 32 - 1
  *   name: string,
  *   args: unknown[],
  *   options: PerformOptions & { isEffect?: boolean },
- * ) => void}
+ * ) => Pending}
  */
 export const submit = (
   context,
@@ -53,13 +54,19 @@ export const submit = (
   if (sendAs) sendLater(context, ticket, sendAs)
   if (onPredict && machine.names.includes(name))
     predict(context, onPredict, tickets.promise(replaced))
+  const [previous, pending] = [
+    tickets.performs.get(replaced),
+    { name, args: withNulls(args), series },
+  ]
+  if (previous) previous.isReplaced = true
   tickets.performs.delete(replaced)
-  tickets.performs.set(ticket, { name, args: withNulls(args) })
+  tickets.performs.set(ticket, pending)
   if (series) tickets.join(ticket, series, replaced)
   context.journals?.update()
   warnNearLimit(context, name, series)
   if (optimistic ?? context.options.optimistic) resetField(context)
   emitProvisional(context)
+  return pending
 }
 
 /**

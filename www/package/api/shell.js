@@ -91,15 +91,16 @@ class Conflux {
     const options = how !== null && typeof how === 'object' ? how : { timeout: how }
     const { timeout, optimistic, latest, combine, sendAs, onPredict } = options
     const [ticket, promise] = this.#context.tickets.add(callback)
+    /** @type {import('./tickets.js').Pending | undefined} */
+    let pending
     if (this.#context.listeners.rejected.size > 0) {
-      promise?.catch((error) =>
-        emitRejected(this.#context, {
-          name,
-          args: args ?? [],
-          version: this.#context.options.version ?? 1,
-          error,
-        }),
-      )
+      promise?.catch((error) => {
+        if (pending?.isReplaced) return
+        const version = this.#context.options.version ?? 1
+        const refusal = { name, args: (combine && pending?.args) ?? args ?? [], version, error }
+        // Without `combine`, only the newest value of a series counts.
+        emitRejected(this.#context, refusal, combine ? undefined : pending?.series)
+      })
     }
     try {
       if (typeof name !== 'string') throw badArgument('perform', "a method's name", name)
@@ -119,7 +120,7 @@ class Conflux {
         throw badArgument('perform', 'no `latest` with `sendAs`', latest)
       // The original package uses -1 for "no timeout".
       const limit = timeout >= 0 && timeout < Infinity ? timeout : undefined
-      submit(this.#context, ticket, name, args ?? [], {
+      pending = submit(this.#context, ticket, name, args ?? [], {
         timeout: limit,
         optimistic,
         latest,

@@ -1,7 +1,7 @@
 // Performs and reads that wait for their outcome. The core knows each by its ticket, a number.
 import { INTERRUPTIONS, asUnsent, call, withApplied } from '../common/errors.js'
 
-/** @import { ConfluxError } from '../types/index.js' */
+/** @import { ConfluxError, HandedBack } from '../types/index.js' */
 
 /**
  * The performs of one method and `latest` key. `key` is their number in the core (a ticket, to be
@@ -10,7 +10,16 @@ import { INTERRUPTIONS, asUnsent, call, withApplied } from '../common/errors.js'
  *   key: number,
  *   error?: Error & { code?: string } | null,
  *   isNearLimit?: boolean,
+ *   handedBack?: HandedBack,
  * }} Series
+ */
+/**
+ * @typedef {object} Pending
+ * @property {string} name
+ * @property {unknown[]} args As they are sent, so after `combine`.
+ * @property {Series} [series]
+ * @property {boolean} [isStored]
+ * @property {boolean} [isReplaced]
  */
 
 export class Tickets {
@@ -39,7 +48,7 @@ export class Tickets {
   #onIdle = []
   /**
    * The method and arguments of each pending perform.
-   * @type {Map<number, { name: string, args: unknown[], isStored?: boolean }>}
+   * @type {Map<number, Pending>}
    */
   performs = new Map()
   /** With a log: the pending performs with a lower ticket are in storage. */
