@@ -197,6 +197,18 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
     )
   })
 
+  it('blames the connection, and not the set-up, while the node is offline', async (t) => {
+    const [server, room] = [await start(t, HISTORY), world(t)]
+    const node = room.enter(server)
+    await room.add(node, 1)
+    await server.stop()
+    await eventually(() => !node.status().connected)
+    await assert.rejects(openHistory(node), {
+      code: 'RELAY',
+      message: /The history needs a connection\.$/,
+    })
+  })
+
   it('can be used like its node, and leaves that node alone', async (t) => {
     const node = world(t).enter(await relay(t, HISTORY))
     await node.perform('append', [{ id: 1 }])

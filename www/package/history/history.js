@@ -74,7 +74,10 @@ export const openHistory = async (given) => {
     throw fail('UNSUPPORTED', 'only a room on a relay and a cluster of tabs have a history')
   await node.ready
   const source = hasRelay
-    ? new RoomHistory(/** @type {WebsocketChannel} */ (host.channelOptions))
+    ? new RoomHistory(
+        /** @type {WebsocketChannel} */ (host.channelOptions),
+        () => node.status().connected,
+      )
     : new TabHistory(/** @type {TabHost} */ (host), () => recorders.get(node)?.flush())
   // A server's document has no status.
   const user = isShared(given) ? given.status?.().user : null

@@ -9,11 +9,16 @@ const TIMEOUT = 60_000
 
 export class RoomHistory {
   #channel
+  #isConnected
   /** @type {Promise<unknown> | undefined} */
   #token
 
-  /** @param {{ url: string, room: string, token?: unknown }} channel The node's option. */
-  constructor(channel) {
+  /**
+   * @param {{ url: string, room: string, token?: unknown }} channel The node's option.
+   * @param {() => boolean} isConnected Whether the node is.
+   */
+  constructor(channel, isConnected) {
+    this.#isConnected = isConnected
     this.#channel = channel
   }
 
@@ -50,13 +55,11 @@ export class RoomHistory {
       .then((answer) => (answer.status === 401 ? send() : answer))
       .catch((cause) => {
         this.#token = undefined
-        throw Object.assign(
-          fail(
-            'RELAY',
-            `the history cannot be fetched from ${address.origin}: ${cause?.message}. Does its proxy forward /api, and does the page's Content-Security-Policy allow that origin in connect-src?`,
-          ),
-          { cause },
-        )
+        // Only a request that fails beside a working socket points to the app's set-up.
+        const why = this.#isConnected()
+          ? `the history cannot be fetched from ${address.origin}: ${cause?.message}. Does its proxy forward /api, and does the page's Content-Security-Policy allow that origin in connect-src?`
+          : 'The history needs a connection.'
+        throw Object.assign(fail('RELAY', why), { cause })
       })
     if (status === 200) return text
     const { code, message } = text.startsWith('{"error"')
