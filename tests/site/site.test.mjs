@@ -36,6 +36,12 @@ for (const [size, options] of [
     await one.waitForSelector('#note:has-text("needs a relay")')
     assert.equal(await overflows(one), false)
     await shot(one, `demo-${size}`)
+    if (size === 'phone') await one.click('#more')
+    const [code] = await Promise.all([
+      context.waitForEvent('page'),
+      one.click('[href="code.html"]'),
+    ])
+    await code.waitForSelector('pre:has-text("export const reduce")')
     await one.click('[data-part=lab]')
     await one.waitForFunction(() => Boolean(globalThis.lab?.run))
     assert.deepEqual(

@@ -29,3 +29,17 @@ export const tint = (element, hue) => {
   element.style.setProperty('--hue', String(hue))
   return element
 }
+
+/** Makes a double click on a button one click, unless the button has `data-repeats`. */
+export const ignoreSecondClicks = () => {
+  /** @param {MouseEvent} event */
+  const ignore = (event) => {
+    const target = /** @type {Element} */ (event.target)
+    if (event.detail !== 2 || !target.closest('button, a') || target.closest('[data-repeats]'))
+      return
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  addEventListener('mousedown', ignore, { capture: true })
+  addEventListener('click', ignore, { capture: true })
+}

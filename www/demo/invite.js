@@ -1,5 +1,9 @@
 // Rooms: people on different devices share a board. Whoever has its address is in.
-import { $ } from './dom.js'
+import { $, make } from './dom.js'
+import { ask, fail, tell } from './messages.js'
+import { bringPhotos } from './photos.js'
+
+/** @import { App } from './board.js' */
 
 /**
  * The name of the room in this page's address, if there is one. It is behind the `#`, so no server
@@ -17,7 +21,7 @@ export const newRoom = () => {
 const isLocal = /^(localhost|127\..*|\[::1\])$/.test(location.hostname)
 
 /** Shows the address of this room, as a text and for a phone's camera. */
-export const invite = () => {
+const invite = () => {
   const dialog = $('invitation')
   if (!(dialog instanceof HTMLDialogElement)) return
   const address = /** @type {HTMLInputElement} */ ($('address'))
@@ -39,4 +43,75 @@ export const invite = () => {
       .catch(() => ($('qr').hidden = true))
   }
   dialog.showModal()
+}
+
+export const lacksRelay = () => {
+  const isAbsent = $('share').dataset.state === 'absent'
+  if (isAbsent)
+    tell('Sharing with a phone needs a relay: run “npm create conflux” and choose devices.')
+  return isAbsent
+}
+
+/**
+ * The board that this tab had when its user made the room. The room begins with it.
+ * @param {string | null} room
+ */
+export const broughtTo = (room) =>
+  JSON.parse(sessionStorage.getItem(`conflux-demo-brought:${room}`) ?? 'null') ?? undefined
+
+/** Under this key, the browser stores the room in which a board of its tabs was last shared. */
+export const sharedKey = (/** @type {string} */ board) => `conflux-demo-shared:${board}`
+
+/**
+ * Share copies the tabs' board into a new room. From then on, every tab links to that room.
+ * @type {(app: App, board: string) => void}
+ */
+export const offerSharing = ({ node }, board) => {
+  const showLink = () => {
+    const room = localStorage.getItem(sharedKey(board))
+    const link = make('a', { href: `#room=${room}` }, 'Open the shared board')
+    $('moved').replaceChildren('You shared a copy. What you do here stays in this browser. ', link)
+    $('moved').hidden = !room
+  }
+  addEventListener('storage', showLink)
+  showLink()
+
+  $('share').onclick = async () => {
+    if (lacksRelay()) return
+    const consequence =
+      'It begins as a copy of this board, without the guests and the work of the one that you shared before. That one keeps its link.'
+    if (!$('moved').hidden && !(await ask('Share a new board?', consequence, 'Share'))) return
+    await node.ready
+    const room = newRoom()
+    try {
+      sessionStorage.setItem(
+        `conflux-demo-brought:${room}`,
+        JSON.stringify(node.getProvisionalState()),
+      )
+    } catch {
+      return tell('This board is too large to share.')
+    }
+    sessionStorage.setItem(`conflux-demo-photos:${room}`, board)
+    sessionStorage.setItem(`conflux-demo-invite:${room}`, 'yes')
+    localStorage.setItem(sharedKey(board), room)
+    location.hash = `room=${room}`
+  }
+}
+
+/** @type {(app: App, room: string, optionsOfTabs: (board: string) => object) => void} */
+export const offerInviting = ({ node, files }, room, optionsOfTabs) => {
+  $('share').textContent = 'Invite'
+  $('share').title = 'Shows the link to this board'
+  $('share').onclick = () => lacksRelay() || invite()
+  const [invitation, photos] = [`conflux-demo-invite:${room}`, `conflux-demo-photos:${room}`]
+  node.ready.then(() => {
+    if (sessionStorage.getItem(invitation)) invite()
+    sessionStorage.removeItem(invitation)
+  }, fail)
+  const board = sessionStorage.getItem(photos)
+  if (board)
+    bringPhotos(files, broughtTo(room), optionsOfTabs(board)).then(
+      () => sessionStorage.removeItem(photos),
+      fail,
+    )
 }

@@ -2,21 +2,31 @@
 import conflux from './conflux-wasm/browser.js'
 import { openFiles } from './conflux-wasm/files.js'
 import { $, make } from './dom.js'
+import { fail, tell } from './messages.js'
 
 /** @import { FileReference, Files } from '../package/types/files.js' */
 
 /**
- * @param {object} options
- * @param {Files} options.files
- * @param {(image: FileReference, where?: MouseEvent) => void} options.put
- * @param {(error: Error) => void} options.fail
+ * Whether this browser can show a file, whatever its name says.
+ * @param {File} file
  */
-export const acceptPhotos = ({ files, put, fail }) => {
-  /** @type {(list: FileList | null | undefined, where?: MouseEvent) => void} */
-  const add = (list, where) => {
+const isImage = async (file) => {
+  const image = make('img', { src: URL.createObjectURL(file) })
+  const loads = await new Promise((resolve) => {
+    image.onload = () => resolve(true)
+    image.onerror = () => resolve(false)
+  })
+  URL.revokeObjectURL(image.src)
+  return loads && file.type.startsWith('image/')
+}
+
+/** @type {(files: Files, put: (image: FileReference, where?: MouseEvent) => void) => void} */
+export const acceptPhotos = (files, put) => {
+  /** @type {(list: FileList | null | undefined, where?: MouseEvent) => Promise<void>} */
+  const add = async (list, where) => {
     for (const file of $('board').inert ? [] : [...(list ?? [])]) {
-      if (file.type.startsWith('image/')) files.add(file).then((image) => put(image, where), fail)
-      else fail(new Error(`${file.name} is not an image.`))
+      if (await isImage(file)) files.add(file).then((image) => put(image, where), fail)
+      else tell(`${file.name} is not an image that this browser can show.`)
     }
   }
   addEventListener('paste', ({ clipboardData }) => add(clipboardData?.files))

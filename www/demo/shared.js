@@ -2,9 +2,8 @@
 // same pure function everywhere.
 import { empty as none, entries, removeMany, set, size, values } from './conflux-wasm/collection.js'
 import { applyChange, invertChange, plainText, transformEdit } from './conflux-wasm/text.js'
+import { placeOf } from './layout.js'
 
-/** The size of the board. Every page shows all of it, however large it is there. */
-export const [WIDTH, HEIGHT] = [1200, 800]
 /** So many strokes are kept. */
 const STROKES = 6000
 
@@ -13,39 +12,56 @@ const STROKES = 6000
 /** @typedef {{ strokes: import('../package/types/collection.js').Collection<Stroke, number>, drawn: number, notes: Note[] }} Board A stroke's key counts the strokes before it. */
 
 const gone = () => new Error('Somebody has removed that note.')
+const changed = () => new Error('That note has changed since, so it stays as it is.')
 
+/** An undo passes `expected`: the note as it left it. If somebody has changed that, the undo is refused. */
 export const methods = {
-  draw(points, hue, name = 'Someone') {
-    return { type: 'draw', strokes: [{ id: this.performId, hue, points }], by: { name, hue } }
+  draw(points, hue) {
+    return signed(this, { type: 'draw', strokes: [{ id: this.performId, hue, points }] })
   },
-  redraw(strokes) {
-    return { type: 'draw', strokes }
+  redraw(all) {
+    const there = strokeIds(this)
+    const strokes = all.filter(({ id }) => !there.has(id))
+    return strokes.length > 0 ? signed(this, { type: 'draw', strokes }) : null
   },
-  erase(ids) {
-    const isThere = values(this.getProvisionalState().strokes).some(({ id }) => ids.includes(id))
-    return isThere ? { type: 'erase', ids } : null
+  erase(all) {
+    const there = strokeIds(this)
+    const ids = all.filter((id) => there.has(id))
+    return ids.length > 0 ? signed(this, { type: 'erase', ids }) : null
   },
-  put(note, by) {
-    return { type: 'put', note: { id: this.performId, ...note }, ...(by && { by }) }
+  put(given) {
+    const note = { id: this.performId, ...given }
+    if (find(this, note.id)) return null
+    return signed(this, { type: 'put', note: { ...note, ...placeOf(note, this.getProvisionalState().notes) } })
   },
-  restore(board, by) {
-    return { type: 'restore', board, ...(by && { by }) }
-  },
-  move(id, x, y) {
-    return has(this, id) ? { type: 'edit', id, change: { x, y } } : gone()
+  move(id, x, y, expected) {
+    const note = find(this, id)
+    if (!note) return gone()
+    if (expected && (note.x !== expected.x || note.y !== expected.y)) return changed()
+    return signed(this, { type: 'edit', id, change: placeOf({ ...note, x, y }, this.getProvisionalState().notes) })
   },
   write(id, edit) {
-    const note = this.getProvisionalState().notes.find((note) => note.id === id)
+    const note = find(this, id)
     if (!note) return gone()
     const change = transformEdit(note.text, edit)
-    return plainText(applyChange(note.text, change)).length > 500 ? new Error('A note has at most 500 characters.') : { type: 'write', id, change }
+    return plainText(applyChange(note.text, change)).length > 500 ? new Error('A note has at most 500 characters.') : signed(this, { type: 'write', id, change })
   },
-  remove(id) {
-    return has(this, id) ? { type: 'remove', id } : null
+  remove(id, expected) {
+    const note = find(this, id)
+    if (!note) return null
+    return expected && !isSame(note, expected) ? changed() : signed(this, { type: 'remove', id })
   },
 }
 
-const has = (node, note) => node.getProvisionalState().notes.some(({ id }) => id === note)
+const find = (node, note) => node.getProvisionalState().notes.find(({ id }) => id === note)
+const strokeIds = (node) => new Set(values(node.getProvisionalState().strokes).map(({ id }) => id))
+export const isSame = (a, b) => a.x === b.x && a.y === b.y && plainText(a.text) === plainText(b.text)
+
+/** Tabs have no login, so an action says whose it is, for the history. */
+const signed = (node, action) => {
+  const author = node.presence.all().find(({ id }) => id === node.performer.id)?.value
+  return author ? { ...action, by: { name: author.name, hue: author.hue } } : action
+}
 
 /** @type {Board} */
 const empty = { strokes: none, drawn: 0, notes: [] }
@@ -66,7 +82,7 @@ export const reduce = (given = empty, action) => {
     case 'erase':
       return { ...board, strokes: removeMany(strokes, [...entries(strokes)].filter(([, { id }]) => action.ids.includes(id)).map(([key]) => key)) }
     case 'restore':
-      // Texts start again, and new strokes get keys that no earlier one had.
+      // Only stored logs have this action. Texts start again, and new strokes get keys that no earlier one had.
       return { ...action.board, drawn: Math.max(board.drawn, action.board.drawn), notes: action.board.notes.map((note) => ({ ...note, text: plainText(note.text) })) }
     case 'put':
       return { ...board, notes: [...notes.filter(({ id }) => id !== action.note.id), action.note] }
@@ -89,12 +105,10 @@ export const invert = (action, board) => {
       return ['erase', [action.strokes.map(({ id }) => id)]]
     case 'erase':
       return ['redraw', [values(board.strokes).filter(({ id }) => action.ids.includes(id))]]
-    case 'restore':
-      return ['restore', [board]]
     case 'put':
-      return ['remove', [action.note.id]]
+      return ['remove', [action.note.id, action.note]]
     case 'edit':
-      return ['move', [note.id, note.x, note.y]]
+      return ['move', [note.id, note.x, note.y, action.change]]
     case 'write':
       return ['write', [note.id, invertChange(note.text, action.change)]]
     case 'remove':

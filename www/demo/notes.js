@@ -1,0 +1,139 @@
+// The elements of the notes and photos, with typing and dragging.
+import { bindText } from './conflux-wasm/text.js'
+import { $, make, tint } from './dom.js'
+import { arrange, boxOf } from './layout.js'
+import { fail } from './messages.js'
+import { makePhoto } from './photos.js'
+
+/** @import { App, Held, Source } from './board.js' */
+/** @import { Board, Note } from './shared.js' */
+/** @import { View } from './view.js' */
+/**
+ * @typedef {object} Shown
+ * @property {HTMLElement} element
+ * @property {HTMLTextAreaElement} text
+ * @property {string} [fitted] The text for which the font size was chosen.
+ * @property {() => void} release
+ */
+
+/** A text gets the largest of these sizes at which it fits. At the smallest, it scrolls. */
+const FONT_SIZES = [20, 17, 14, 12]
+
+/** @param {HTMLTextAreaElement} text */
+const fitText = (text) => {
+  const fits = FONT_SIZES.some((size) => {
+    text.style.fontSize = `${size}px`
+    return text.scrollHeight <= text.clientHeight
+  })
+  text.classList.toggle('scrolls', !fits)
+}
+
+/**
+ * @param {App} app
+ * @param {View} view
+ * @param {() => void} redraw
+ */
+export const createNotes = ({ undo, act, files, say }, view, redraw) => {
+  /** @type {Map<string, Shown>} */
+  const shown = new Map()
+  let boxes = arrange([])
+  /**
+   * The note that this user is dragging.
+   * @type {Held | null}
+   */
+  let held = null
+
+  /**
+   * The others watch a drag through presence. Only the drop is an action.
+   * @type {(start: PointerEvent, handle: HTMLElement, note: Note) => void}
+   */
+  const drag = (start, handle, { id, image }) => {
+    const [[startX, startY], box] = [view.place(start), boxes.get(id)]
+    if (!box || !start.isPrimary || start.button !== 0) return
+    start.stopPropagation()
+    handle.setPointerCapture(start.pointerId)
+    handle.onpointermove = (event) => {
+      if (event.pointerId !== start.pointerId) return
+      const [nowX, nowY] = view.place(event)
+      const { x, y } = boxOf({ image, x: box.x + nowX - startX, y: box.y + nowY - startY })
+      held = x === box.x && y === box.y ? null : { id, x, y }
+      say({ held })
+      redraw()
+    }
+    handle.onpointerup = handle.onpointercancel = ({ pointerId }) => {
+      if (pointerId !== start.pointerId) return
+      handle.onpointermove = handle.onpointerup = handle.onpointercancel = null
+      if (held) act(['move', [id, held.x, held.y]]).then(() => say({ held }))
+      held = null
+      redraw()
+    }
+  }
+
+  /** @type {(note: Note, source: Source) => Shown} */
+  const makeNote = (note, source) => {
+    const { id, image } = note
+    const photo = image && makePhoto(files, image)
+    const text = make('textarea', {
+      maxLength: 500,
+      ariaLabel: 'Text of the note',
+      spellcheck: false,
+      placeholder: photo ? 'Caption…' : 'Write…',
+      onfocus: () => view.reveal(boxes.get(id) ?? boxOf(note)),
+    })
+    const remove = make('button', {
+      type: 'button',
+      textContent: '×',
+      ariaLabel: 'Remove the note',
+      onclick: () => act(['remove', [id]]),
+    })
+    const handle = make('div', { className: 'handle' }, remove, ...(photo?.elements ?? []))
+    handle.onpointerdown = (event) => void (event.target === remove || drag(event, handle, note))
+    const element = make('div', { className: photo ? 'note photo' : 'note' }, handle, text)
+    const unbind = bindText(text, {
+      node: source,
+      undo,
+      select: (/** @type {Board} */ { notes }) => notes.find((note) => note.id === id)?.text,
+      method: 'write',
+      args: [id],
+      onError: fail,
+    })
+    const release = () => {
+      if (held?.id === id) say({ held: (held = null) })
+      unbind()
+      photo?.release()
+      element.remove()
+    }
+    $('notes').append(tint(element, note.hue))
+    return { element, text, release }
+  }
+
+  return {
+    /** @param {string} id */
+    focus: (id) => shown.get(id)?.text.focus(),
+
+    /** @type {(notes: Note[], source: Source, heldByOthers?: Held[]) => void} */
+    show(notes, source, heldByOthers = []) {
+      boxes = arrange(notes)
+      for (const note of notes) {
+        const made = shown.get(note.id) ?? makeNote(note, source)
+        shown.set(note.id, made)
+        const { element, text } = made
+        const dragged = [held, ...heldByOthers].find((it) => it?.id === note.id)
+        const { x, y, width, height } = boxOf({ ...note, ...boxes.get(note.id), ...dragged })
+        Object.assign(element.style, {
+          translate: `${x}px ${y}px`,
+          width: `${width}px`,
+          height: `${height}px`,
+        })
+        element.classList.toggle('held', Boolean(dragged))
+        if (made.fitted !== text.value) fitText(text)
+        made.fitted = text.value
+      }
+      for (const [id, { release }] of shown) {
+        if (boxes.has(id)) continue
+        release()
+        shown.delete(id)
+      }
+    },
+  }
+}
