@@ -8,6 +8,7 @@ import * as vitepress from 'vitepress'
 import { project } from '../../xtask/project.mjs'
 import { freeze, listAssets } from './assets.mjs'
 import { RUNTIME, buildExamples } from './examples.mjs'
+import { buildSources } from './example-sources.mjs'
 import { withHeader } from './header.js'
 import { relocateFiles } from './docs/.vitepress/relocate.js'
 
@@ -120,6 +121,7 @@ const docs = async () => {
 rmSync(site, { recursive: true, force: true })
 cpSync(lab, path.join(site, 'lab'), { recursive: true })
 await Promise.all([home(), demo(), buildExamples(site, conflux, options), playground(), docs()])
+await buildSources(path.join(site, 'examples'), repository)
 for (const name of ['', 'demo/', 'examples/', 'playground/', 'lab/']) {
   const [folder, page] = [path.join(site, name), path.join(site, name, 'index.html')]
   copy(source('.'), folder, ['header.css'])
