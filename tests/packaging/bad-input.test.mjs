@@ -75,27 +75,28 @@ const openRetro = async (t, project = createProject()) => {
   const ben = await intrude(t, address, `retro-${id}`, { cookie, merge })
   const isIntact = await watch(ann, RETRO_NODE, 'main [aria-label=Actions] input[name=text]')
   const state = () => fromBoard(ann, 'board.node.read().then(board.getState)')
-  return { ann, ben, isIntact, state }
+  const startRound = async () => ben.call('startTimer', [(await state()).round])
+  return { ann, ben, isIntact, state, startRound }
 }
 
 const columnsWith = (...cards) => ({ 'Went well': cards, 'To improve': [], Actions: [] })
 
 it('retro: no edit blanks a page or its history, or blocks the reveal', async (t) => {
-  const { ann, ben, isIntact, state } = await openRetro(t)
+  const { ann, ben, isIntact, state, startRound } = await openRetro(t)
   const image = { id: 'a'.repeat(64), type: 'image/png', size: 1 }
   const card = { id: randomUUID(), text: 'Card', image }
   assert.ok(await ben.set('columns', columnsWith(card)))
   for (const columns of variantsOf(columnsWith(card))) {
     if (!(await ben.set('columns', columns))) continue
     await isIntact(columns)
-    assert.ok(await ben.call('startTimer'))
+    assert.ok(await startRound())
     for (const { id } of Object.values(columns ?? {}).flat()) await ben.call('vote', [id])
     assert.ok(await ben.call('reveal', [(await state()).timer.id]), describeValue(columns))
   }
   const many = Array.from({ length: 101 }, () => ({ id: randomUUID(), text: '' }))
   assert.ok(!(await ben.set('columns', columnsWith(...many))))
   assert.ok(!(await ben.set('columns', { ...columnsWith(card), Actions: [card] })))
-  for (const key of ['timer', 'ballots', 'totals', 'other', 'constructor'])
+  for (const key of ['round', 'timer', 'ballots', 'totals', 'other', 'constructor'])
     assert.ok(!(await ben.set(key, [1])), key)
 
   await ann.click('text=History')
@@ -108,9 +109,9 @@ it('retro: no edit blanks a page or its history, or blocks the reveal', async (t
 })
 
 it('retro: a card with a reserved id does not block the reveal', async (t) => {
-  const { ben, state } = await openRetro(t)
+  const { ben, state, startRound } = await openRetro(t)
   for (const id of ['@@conflux', '__proto__', 'constructor']) {
-    await ben.call('startTimer')
+    await startRound()
     await ben.set('columns', columnsWith({ id, text: '' }))
     await ben.call('vote', [id])
     assert.ok(await ben.call('reveal', [(await state()).timer.id]), id)
@@ -122,7 +123,7 @@ it('retro: no argument or presence changes the result of a round', async (t) => 
   const { ann, ben, isIntact } = await openRetro(t)
   const sendArguments = async () => {
     for (const args of [[], ...BAD_VALUES.map((value) => [value])])
-      for (const method of ['vote', 'reveal']) await ben.call(method, args)
+      for (const method of ['vote', 'reveal', 'startTimer']) await ben.call(method, args)
     await isIntact('arguments')
   }
   await addCard(ann, 'Actions', 'Card')
@@ -145,8 +146,8 @@ it('retro: nobody can put off the reveal by restarting a timer that has run out'
   // The timer runs out at once, and the server's own `reveal` is late.
   edit('src/methods.ts', '120_000', '0')
   edit('src/server.ts', 'timer.endsAt', 'timer.endsAt + 600_000')
-  const { ben } = await openRetro(t, project)
-  assert.deepEqual([await ben.call('startTimer'), await ben.call('startTimer')], [true, false])
+  const { startRound } = await openRetro(t, project)
+  assert.deepEqual([await startRound(), await startRound()], [true, false])
 })
 
 const openTemplate = async (t, framework, api) => {

@@ -77,7 +77,7 @@ export const shots = async (page, name) => {
   const desktop = page.viewportSize()
   for (const [suffix, size] of [
     ['', desktop],
-    ['-phone', { width: 390, height: 760 }],
+    ['-phone', { width: 390, height: 844 }],
   ]) {
     await page.setViewportSize(size)
     for (const colorScheme of ['dark', 'light']) {
@@ -131,8 +131,6 @@ export const addCard = async (page, name, text) => {
   const field = column(page, name).getByPlaceholder('Add a card')
   await field.fill(text)
   await field.press('Enter')
-  // React resets the form later, which would empty the next card's text.
-  await page.waitForFunction((input) => input.value === '', await field.elementHandle())
 }
 
 /** Waits until a column has exactly these cards. */
@@ -146,6 +144,12 @@ export const hasCards = (page, name, texts) =>
     },
     [name, texts],
   )
+
+/** Starts another round of votes, and confirms that it replaces the last result. */
+export const startNextRound = (page) => {
+  page.once('dialog', (dialog) => dialog.accept())
+  return page.click('text=Start voting')
+}
 
 /** Votes for the card at this position on the board, and waits for the server's answer. */
 export const vote = async (page, index) => {

@@ -5,14 +5,12 @@ import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
 import { openPage } from '../browser/support.mjs'
-import { eventually } from '../relay/support.mjs'
 import {
   addCard,
   attachChart,
   column,
   createBoard,
   createLink,
-  createProject,
   hasCards,
   hasStatus,
   isRejected,
@@ -24,83 +22,23 @@ import {
   startBuilt,
   vote,
 } from './retro-app.mjs'
-
-const project = createProject()
-await project.run('npm run build')
-
-const VIEWING = 'text=You can only view this board.'
-const REMOVED = 'h1:text-is("You no longer have access")'
-const UNSENT = 'Offline. Your changes are kept here, and are sent later.'
-
-/** Starts the server, and has Ann create a board with one card. */
-const setUp = async (t, title) => {
-  const server = await startBuilt(t, project)
-  const ann = await logIn(await openDevice(t, server.address), 'Ann')
-  await createBoard(ann, title)
-  await addCard(ann, 'Went well', 'Friday demos')
-  return { server, ann }
-}
-
-/** Notes whether a selector ever matches, from now on and after reloads. */
-const watchFor = async (page, selector) => {
-  const watch = (selector) =>
-    new MutationObserver(() => {
-      if (document.querySelector(selector)) sessionStorage[selector] = 'seen'
-    }).observe(document, { subtree: true, childList: true, attributes: true, characterData: true })
-  await page.addInitScript(watch, selector)
-  await page.evaluate(watch, selector)
-  return () => page.evaluate((selector) => selector in sessionStorage, selector)
-}
-
-/** Lets a test cut a page's sockets while its HTTP requests work, or delay what they send. */
-const controlSockets = async (page) => {
-  const [sockets, held] = [[], []]
-  let state = 'open'
-  await page.routeWebSocket(/conflux/, (socket) => {
-    if (state === 'cut') return socket.close()
-    const server = socket.connectToServer()
-    socket.onMessage((it) => (state === 'held' ? held.push([server, it]) : server.send(it)))
-    sockets.push(socket, server)
-  })
-  await page.reload()
-  await page.waitForSelector('conflux-avatars [part~=own]')
-  return {
-    hold: () => (state = 'held'),
-    drop() {
-      state = 'open'
-      held.length = 0
-    },
-    async cut() {
-      state = 'cut'
-      for (const socket of sockets.splice(0)) await socket.close()
-    },
-    async mend() {
-      state = 'open'
-      for (const [server, message] of held.splice(0)) server.send(message)
-    },
-  }
-}
-
-const changeMember = async (owner, change) => {
-  await owner.click('header > button:text-is("Share")')
-  await change(owner.locator('dialog li:has-text("Ben")'))
-  await owner.keyboard.press('Escape')
-}
-const setRole = (role) => (row) => row.locator('select').selectOption(role)
-const remove = (row) => row.getByText('Remove').click()
-
-const typeAtEnd = async (page, text) => {
-  await page.locator('main textarea').first().press('End')
-  await page.keyboard.type(text)
-}
-const hasUnsaved = (page, text) =>
-  eventually(async () => (await page.getByLabel('Not saved').inputValue()).trim() === text)
-const boxOf = (page, selector) => page.locator(selector).boundingBox()
-const controlsOf = (page) =>
-  page
-    .locator('main')
-    .locator('button, input, .handle, textarea:read-write')
-    .filter({ visible: true })
+import {
+  REMOVED,
+  UNSENT,
+  VIEWING,
+  boxOf,
+  changeMember,
+  controlSockets,
+  controlsOf,
+  hasUnsaved,
+  project,
+  remove,
+  setRole,
+  setUp,
+  setUpEditor,
+  typeAtEnd,
+  watchFor,
+} from './retro-built.mjs'
 
 it('a user creates, renames, duplicates and deletes boards', async (t) => {
   const { address } = await startBuilt(t, project)
@@ -348,16 +286,6 @@ it('text that cannot be saved is handed back', async (t) => {
   assert.equal(await row.count(), 0)
 })
 
-/** Ann's board with a second card, and Ben as an editor whose sockets the test controls. */
-const setUpEditor = async (t) => {
-  const { server, ann } = await setUp(t, 'Sprint 44')
-  await addCard(ann, 'Actions', 'Saved')
-  const ben = await join(t, await createLink(ann, 'editor'), 'Ben')
-  const sockets = await controlSockets(ben)
-  await hasCards(ben, 'Actions', ['Saved'])
-  return { server, ann, ben, sockets }
-}
-
 it('other pages tell of unsent changes, and the board keeps what the list could not send', async (t) => {
   const { server, ann, ben, sockets } = await setUpEditor(t)
   const shared = ben.url()
@@ -469,7 +397,7 @@ it('a board with votes and images', async (t) => {
 
   await t.test('an image that is too large', async () => {
     const file = path.join(project.cwd, 'large.png')
-    writeFileSync(file, Buffer.alloc(26 * 2 ** 20))
+    writeFileSync(file, Buffer.concat([await ann.screenshot(), Buffer.alloc(26 * 2 ** 20)]))
     await ann.setInputFiles('[type=file]', file)
     await isRejected(ann, 'That image is too large')
   })

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
-import { leftOut } from '../browser/support.mjs'
+import { engine, leftOut } from '../browser/support.mjs'
 import { eventually } from '../relay/support.mjs'
 import {
   addCard,
@@ -21,6 +21,7 @@ import {
   logIn,
   openDevice,
   shots,
+  startBuilt,
   vote,
 } from './retro-app.mjs'
 
@@ -129,6 +130,7 @@ it('a page that is open during a release asks for a reload, and loses no text', 
   await addCard(ann, 'Actions', 'Before')
   await hasCards(other, 'Actions', ['Before'])
 
+  if (engine === 'chromium') await ann.waitForFunction('navigator.serviceWorker.controller')
   await first.stop()
   const card = ann.locator('main textarea').first()
   await card.press('End')
@@ -144,27 +146,19 @@ it('a page that is open during a release asks for a reload, and loses no text', 
   assert.equal(await card.isEditable(), false)
   await shots(ann, 'outdated')
   await ann.reload()
+  await ann.waitForSelector('main textarea:read-write')
   await hasCards(ann, 'Actions', ['Before and during', 'Added'])
+  await hasStatus(other, 'There is a new version. Please reload the page.')
   await other.reload()
   await hasCards(other, 'Actions', ['Before and during', 'Added'])
 })
 
 it(
-  'with the service worker of docs/saving.md, it opens without its server and saves later',
+  'the built page opens without its server and saves later',
   leftOut({ others: 'service workers are not automated' }),
   async (t) => {
     const project = createProject()
-    const edit = (name, from, to) =>
-      project.write({
-        [name]: readFileSync(path.join(project.cwd, name), 'utf8').replace(from, to),
-      })
-    const [plugin] = /VitePWA\(.*\)(?=`)/.exec(readFileSync('docs/saving.md', 'utf8'))
-    edit('vite.config.ts', 'react(),', `react(), ${plugin},`)
-    edit('vite.config.ts', /^/, "import { VitePWA } from 'vite-plugin-pwa'\n")
-    const [SESSION_SECRET, SEAL_KEY] = ['a', 'b'].map((it) => it.repeat(64))
-    Object.assign(project.env, { SESSION_SECRET, SEAL_KEY, USERS: '{"Ann":"demo","Ben":"demo"}' })
-    await project.run('vite build')
-    const server = await project.serve(t, 'preview')
+    const server = await deploy(t, project)
     const ann = await logIn(await openDevice(t, server.address), 'Ann')
     await ann.waitForFunction('navigator.serviceWorker.controller')
     await createBoard(ann)
@@ -174,13 +168,15 @@ it(
     await hasCards(ben, 'Actions', ['Online'])
 
     await server.stop()
+    await ann.context().setOffline(true)
     await ann.reload()
     await hasCards(ann, 'Actions', ['Online'])
     await ann.waitForSelector('h1:text-is("Sprint 42")')
     await addCard(ann, 'Actions', 'Offline')
     await ann.reload()
     await hasCards(ann, 'Actions', ['Online', 'Offline'])
-    await project.serve(t, 'preview', server.port)
+    await ann.context().setOffline(false)
+    await startBuilt(t, project, server.port)
     await hasCards(ben, 'Actions', ['Online', 'Offline'])
   },
 )

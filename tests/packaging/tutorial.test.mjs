@@ -22,6 +22,7 @@ import {
   logIn,
   openDevice,
   openFirstView,
+  startNextRound,
   startServer,
   vote,
 } from './retro-app.mjs'
@@ -141,7 +142,7 @@ step(4, async (t, open) => {
   await hasCards(ann, 'Went well', CARDS)
   await ann.click('text=Start voting')
   await ben.waitForSelector('[role=timer]:has-text("1:")')
-  await fromBoard(ben, "void board.perform('startTimer')")
+  await fromBoard(ben, "void board.perform('startTimer', [1])")
   await isRejected(ben, 'The timer is already running')
   await fromBoard(ben, "board.set('timer', null)")
   await isRejected(ben, 'only a method can change `timer`')
@@ -152,7 +153,7 @@ step(5, async (t, open) => {
   const [ann, ben] = [await open(), await open()]
   // This ends the timer of step 4, unless that has just run out.
   await fromBoard(ann, "board.ready().then(() => board.perform('reveal', [board.get().timer?.id]))")
-  await ann.click('text=Start voting')
+  await startNextRound(ann)
   for (const index of [0, 1, 2]) await vote(ann, index)
   await vote(ben, 0)
   await ann.click('li:nth-child(4) >> text=Vote')
@@ -174,7 +175,7 @@ it('the server ends a timer by itself', async (t) => {
   project.write({ ...files, 'src/methods.ts': files['src/methods.ts'].replace('120_000', '500') })
   const page = await openDevice(t, boardAt((await project.serve(t)).address))
   await page.waitForSelector('output')
-  await page.click('text=Start voting')
+  await startNextRound(page)
   await page.waitForSelector('output', { state: 'detached' })
   await page.waitForSelector('[role=timer]', { state: 'detached' })
   assert.deepEqual(await fromBoard(page, 'board.getState().totals'), {})
@@ -213,7 +214,9 @@ step(7, async (t, open) => {
 step(8, async (t, open) => {
   const page = await logIn(await open(), 'Ann')
   await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
-  await page.locator('textarea').first().fill('Pairing'.repeat(300))
+  const field = page.locator('textarea').first()
+  await field.evaluate((it) => it.removeAttribute('maxlength'))
+  await field.fill('Pairing'.repeat(300))
   await isRejected(page, 'That text is too long')
   await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
 })
@@ -235,7 +238,7 @@ it(`9. ${steps[8].title}`, async (t) => {
   await page.waitForSelector('text=Wrong name or password')
   await logIn(page, 'Dora', 'a long password')
   await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
-  await page.click('text=Start voting')
+  await startNextRound(page)
   await vote(page, 1)
 
   const visitor = await openFirstView(t, address)

@@ -347,9 +347,8 @@ it('a duplicate has the cards and their files, and nothing else', async (t) => {
   const [kept, dropped] = await Promise.all([1, 2].map((n) => openFiles(page).add(photo(n, 9000))))
   await addCard(page, 'dropped', { image: dropped })
   page.set('columns', (all) => ({ ...all, [COLUMN]: [] }))
-  for (const image of [kept, kept, { ...kept, id: '0'.repeat(64) }])
-    await addCard(page, 'kept', { image })
-  await page.perform('startTimer')
+  for (const image of [kept, kept]) await addCard(page, 'kept', { image })
+  await page.perform('startTimer', [0])
   await page.perform('vote', [page.get().columns[COLUMN][0].id])
   const isUploaded = ({ uploadedAt }) => uploadedAt
   const filesOf = async (id) => (await server.listFiles(`retro-${id}`)).files.filter(isUploaded)
@@ -361,7 +360,7 @@ it('a duplicate has the cards and their files, and nothing else', async (t) => {
   assert.ok(timer && ballots.Ann)
   await ann.api('DELETE', `/${id}`)
   const bens = await ben.open(copy.id)
-  assert.deepEqual(bens.get(), { columns, timer: null, ballots: {}, totals: {} })
+  assert.deepEqual(bens.get(), { columns, round: 0, timer: null, ballots: {}, totals: {} })
   assert.deepEqual(
     (await filesOf(copy.id)).map(({ id }) => id),
     [kept.id],
@@ -369,12 +368,41 @@ it('a duplicate has the cards and their files, and nothing else', async (t) => {
   assert.equal(await hashOf(await openFiles(bens).get(kept)), kept.id)
   const history = JSON.stringify(await (await openHistory(bens)).entries())
   assert.deepEqual([history.includes('kept'), history.includes('dropped')], [true, false])
+  assert.match(history, /"name":"Ben"/)
   assert.deepEqual([await membersOf(ben), await ann.list()], [[['Ben', 'owner']], []])
 
   failAt(t, server, /PUT .*files/)
   await assert.rejects(ben.api('POST', `/${copy.id}/duplicate`, { title: 'Half' }), /Try again/)
-  await ben.api('DELETE', `/${(await ben.list()).at(-1).id}`)
+  assert.equal((await ben.list()).length, 1)
   assert.deepEqual(await roomsOf(server), ['directory', `retro-${copy.id}`])
+})
+
+it('a board cannot be duplicated until its images are uploaded', async (t) => {
+  const { server, ann, id } = await startApp(t)
+  const [page, blob] = [await ann.open(id), photo(1, 9000)]
+  const image = { id: await hashOf(blob), type: blob.type, size: blob.size }
+  await addCard(page, 'uploading', { image })
+  const duplicate = () => ann.api('POST', `/${id}/duplicate`, { title: 'Copy' })
+  await assert.rejects(duplicate(), /not finished uploading/)
+  assert.equal((await ann.list()).length, 1)
+  assert.deepEqual(await roomsOf(server), ['directory', `retro-${id}`])
+
+  await openFiles(page).add(blob)
+  await eventually(async () => (await server.listFiles(`retro-${id}`)).files[0]?.uploadedAt)
+  const copy = await ann.open((await duplicate()).id)
+  assert.equal(await hashOf(await openFiles(copy).get(image)), image.id)
+})
+
+it('the largest board that the example allows can be duplicated', async (t) => {
+  const { ann, id } = await startApp(t)
+  const page = await ann.open(id)
+  const card = () => ({ id: crypto.randomUUID(), text: '語'.repeat(2000) })
+  for (const name of Object.keys(page.get().columns))
+    page.set('columns', (all) => ({ ...all, [name]: numbers(1, 100).map(card) }))
+  await page.settled()
+  assert.deepEqual(page.rejected, [])
+  const copy = await ann.api('POST', `/${id}/duplicate`, { title: 'Copy' })
+  assert.deepEqual((await ann.open(copy.id)).get().columns, page.get().columns)
 })
 
 it('`server.read` creates a room, as the guide warns', async (t) => {

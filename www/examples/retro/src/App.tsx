@@ -1,5 +1,6 @@
 import { useDocument, useStatus } from 'conflux-wasm/react'
 import { BoardContext, openBoard } from './board'
+import './clicks'
 import { Home } from './Home'
 import { Login } from './LoginForm'
 import { Retro } from './Retro'
@@ -12,7 +13,7 @@ export default function App() {
   if (!user) return <Login />
   const [, page, id] = location.pathname.split('/')
   if (page === 'boards' && id) return <BoardPage id={id} />
-  return page === 'join' ? <Join id={id} /> : <Home />
+  return page === 'join' && id ? <Join id={id} /> : <Home />
 }
 
 function BoardPage({ id }: { id: string }) {

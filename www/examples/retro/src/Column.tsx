@@ -1,4 +1,5 @@
 import { textRef } from 'conflux-wasm/text'
+import type { SubmitEvent } from 'react'
 import { useBoard, useCanEdit } from './board'
 import { DragItem, DropList } from './Drag'
 import { Picture } from './Picture'
@@ -10,8 +11,13 @@ type Props = { name: string; cards: Card[]; setCards: (cards: Card[]) => void }
 export function Column({ name, cards, setCards }: Props) {
   const board = useBoard()
   const canEdit = useCanEdit()
-  const add = (form: FormData) =>
-    setCards([...cards, { id: crypto.randomUUID(), text: String(form.get('text')) }])
+  function add(event: SubmitEvent<HTMLFormElement>) {
+    event.preventDefault()
+    const text = String(new FormData(event.currentTarget).get('text')).trim()
+    // `<form action>` would reset the field later, and erase the next card's first letters.
+    event.currentTarget.reset()
+    if (text) setCards([...cards, { id: crypto.randomUUID(), text }])
+  }
   const remove = (id: string) => setCards(cards.filter((card) => card.id !== id))
   return (
     <section aria-label={name}>
@@ -21,6 +27,7 @@ export function Column({ name, cards, setCards }: Props) {
           <DragItem key={card.id} id={card.id} index={index}>
             <textarea
               aria-label="Card"
+              maxLength={2000}
               readOnly={!canEdit}
               ref={textRef(board, ['columns', name, card.id, 'text'])}
             />
@@ -30,8 +37,8 @@ export function Column({ name, cards, setCards }: Props) {
           </DragItem>
         ))}
       </DropList>
-      <form action={add} hidden={!canEdit}>
-        <input name="text" placeholder="Add a card" autoComplete="off" required />
+      <form onSubmit={add} hidden={!canEdit}>
+        <input name="text" placeholder="Add a card" autoComplete="off" maxLength={2000} />
       </form>
     </section>
   )

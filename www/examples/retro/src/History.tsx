@@ -1,6 +1,6 @@
 import { type History as Past, openHistory, timeline } from 'conflux-wasm/history'
 import { useShared } from 'conflux-wasm/react'
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState, useTransition } from 'react'
 import { useBoard, useCanEdit } from './board'
 import { StoredImage } from './Picture'
 import { toast } from './rejected'
@@ -11,6 +11,7 @@ type Versions = Past<typeof initial>
 export function History() {
   const board = useBoard()
   const [history, setHistory] = useState<Versions>()
+  const [isOpening, startOpening] = useTransition()
   const open = () =>
     openHistory(board).then(setHistory, (error) => {
       console.warn(error)
@@ -22,7 +23,9 @@ export function History() {
   }
   return (
     <>
-      <button onClick={open}>History</button>
+      <button disabled={isOpening} onClick={() => startOpening(open)}>
+        History
+      </button>
       {history && <HistoryDialog history={history} onClose={close} />}
     </>
   )

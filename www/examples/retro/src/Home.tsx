@@ -1,6 +1,6 @@
 import { listUnsent } from 'conflux-wasm/background'
 import { openFiles } from 'conflux-wasm/files'
-import { type MouseEvent, useEffect, useState, useTransition } from 'react'
+import { type SubmitEvent, useEffect, useState, useTransition } from 'react'
 import { openBoard } from './board'
 import { type Listed, manage, useList } from './list'
 import { Login, Logout } from './LoginForm'
@@ -14,14 +14,15 @@ async function unsentBoards() {
 }
 
 /** Sends the edits that were unsaved when the user left a board. */
-function useUnsent(boards?: Listed[]) {
+function useUnsent(boards: Listed[] | undefined, isOnline: boolean) {
   const [unsent, setUnsent] = useState<string[]>([])
   const [rejected, setRejected] = useState<string[]>([])
+  const listed = boards?.map(({ id }) => id).join() ?? ''
   useEffect(() => {
     async function send() {
       const ids = await unsentBoards()
       setUnsent(ids)
-      for (const { id } of boards?.filter(({ id }) => ids.includes(id)) ?? []) {
+      for (const id of ids.filter((id) => listed.split(',').includes(id))) {
         const board = openBoard(id)
         openFiles(board)
         const node = await board.loaded()
@@ -31,7 +32,7 @@ function useUnsent(boards?: Listed[]) {
       }
     }
     send().catch(console.error)
-  }, [boards])
+  }, [listed, isOnline])
   return { unsent, rejected }
 }
 
@@ -45,7 +46,7 @@ export function Home() {
   const { boards, problem } = useList()
   const [title, setTitle] = useState('')
   const [isCreating, startCreating] = useTransition()
-  const { unsent, rejected } = useUnsent(boards)
+  const { unsent, rejected } = useUnsent(boards, !problem)
   if (problem === 'login') return <Login />
 
   const unreachable = unsent.filter((id) => boards?.every((board) => board.id !== id))
@@ -56,7 +57,9 @@ export function Home() {
 
   async function create() {
     const board = await manage('POST', '/', { title })
-    if (board) location.assign(`/boards/${board.id}`)
+    if (!board) return
+    setTitle('') // or another Enter would create it again while the board's page loads
+    location.assign(`/boards/${board.id}`)
   }
   return (
     <div className="home">
@@ -103,21 +106,19 @@ export function Home() {
 function Row({ board: { id, title, role, members }, note }: { board: Listed; note?: string }) {
   const [isRenaming, setRenaming] = useState(false)
   const [isCopying, startCopying] = useTransition()
-  async function rename(form: FormData) {
-    if (await manage('PATCH', `/${id}`, { title: form.get('title') })) setRenaming(false)
+  async function rename(event: SubmitEvent<HTMLFormElement>) {
+    event.preventDefault()
+    const title = new FormData(event.currentTarget).get('title')
+    if (await manage('PATCH', `/${id}`, { title })) setRenaming(false)
   }
-  function duplicate({ detail: clicks }: MouseEvent) {
-    if (clicks > 1) return // the copy may be ready before a double click ends
-    startCopying(() =>
-      manage('POST', `/${id}/duplicate`, { title: `Copy of ${title}`.slice(0, 100) }),
-    )
-  }
+  const duplicate = () =>
+    manage('POST', `/${id}/duplicate`, { title: `Copy of ${title}`.slice(0, 100) })
   const remove = () => confirm(`Delete “${title}” for everybody?`) && manage('DELETE', `/${id}`)
 
   if (isRenaming)
     return (
       <li>
-        <form className="row" action={rename}>
+        <form className="row" onSubmit={rename}>
           <input name="title" aria-label="Title" defaultValue={title} maxLength={100} autoFocus />
           <button>Save</button>
           <button type="button" onClick={() => setRenaming(false)}>
@@ -136,7 +137,7 @@ function Row({ board: { id, title, role, members }, note }: { board: Listed; not
         </small>
       </a>
       {role === 'owner' && <button onClick={() => setRenaming(true)}>Rename</button>}
-      <button disabled={isCopying} onClick={duplicate}>
+      <button disabled={isCopying} onClick={() => startCopying(duplicate)}>
         Duplicate
       </button>
       {role === 'owner' && <button onClick={remove}>Delete</button>}

@@ -1,10 +1,10 @@
 import { logout } from 'conflux-wasm/background'
-import { type FormEvent, useState } from 'react'
+import { type SubmitEvent, useState } from 'react'
 import { toast } from './rejected'
 
 export function Login() {
   const [problem, setProblem] = useState('')
-  async function logIn(event: FormEvent<HTMLFormElement>) {
+  async function logIn(event: SubmitEvent<HTMLFormElement>) {
     event.preventDefault()
     const response = await fetch('/login', {
       method: 'POST',

@@ -20,8 +20,16 @@ function setImage(board: Board, id: string, image?: FileReference) {
   )
 }
 
+function canShow(file: File) {
+  const src = URL.createObjectURL(file)
+  return new Promise<boolean>((resolve) => {
+    Object.assign(new Image(), { src, onload: () => resolve(true), onerror: () => resolve(false) })
+  }).finally(() => URL.revokeObjectURL(src))
+}
+
 async function attach(board: Board, id: string, file: File) {
-  if (!file.type.startsWith('image/')) return toast(`${file.name} is not an image`)
+  if (!(await canShow(file)))
+    return toast(`${file.name} is not an image that this browser can show`)
   try {
     setImage(board, id, await openFiles(board).add(file))
   } catch (error) {
@@ -58,6 +66,7 @@ export function Picture({ card }: { card: Card }) {
         onChange={({ target }) => {
           const file = target.files?.[0]
           if (file) attach(board, card.id, file)
+          target.value = '' // or choosing the same file again would do nothing
         }}
       />
     </label>

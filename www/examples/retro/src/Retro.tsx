@@ -21,7 +21,7 @@ export function Retro() {
         <Timer />
         <Reveal />
         <Avatars of={board} />
-        <button hidden={!canEdit} disabled={!canUndo} onClick={board.undo}>
+        <button hidden={!canEdit} disabled={!canUndo} onClick={board.undo} data-repeats>
           Undo
         </button>
         <History />

@@ -116,6 +116,8 @@ function Sharing({ board }: { board: Listed }) {
 /** The page of an invitation link. Only the button joins, so that a link preview does not. */
 export function Join({ id }: { id: string }) {
   const [hasExpired, setExpired] = useState(false)
+  const [isJoining, setJoining] = useState(false)
+  const listed = useListed()
   // A new link to the same board differs only in its hash, so it does not reload the page.
   useEffect(() => {
     const reset = () => setExpired(false)
@@ -123,19 +125,28 @@ export function Join({ id }: { id: string }) {
     return () => removeEventListener('hashchange', reset)
   }, [])
   if (useList().problem === 'login') return <Login />
+  if (listed && !isJoining)
+    return (
+      <Notice title={listed.title}>
+        You are already this board’s {listed.role}. A link does not change your role.{' '}
+        <a href={`/boards/${id}`}>Open the board</a>
+      </Notice>
+    )
   if (hasExpired) return <Notice title="This link has expired">Ask for a new one.</Notice>
   async function join() {
+    setJoining(true)
     const board = await api('POST', `/${id}/join`, { token: location.hash.slice(1) }).catch(
       (error) => (error.cause === 404 ? setExpired(true) : showFailure(error)),
     )
     await refresh()
     if (board) location.replace(`/boards/${id}`)
+    else setJoining(false)
   }
   return (
     <div className="panel">
       <h1>You are invited to a board</h1>
       <p>Its members will see that you have joined as {user}.</p>
-      <button className="primary" onClick={join}>
+      <button className="primary" disabled={isJoining} onClick={join}>
         Join the board
       </button>
       <a href="/">Go to your boards</a>

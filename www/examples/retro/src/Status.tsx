@@ -70,6 +70,10 @@ export function Status({ children }: { children: ReactNode }) {
   const isUnsentElsewhere = useLasting(status.unsentElsewhere > 0)
   const [hadAccess, setHadAccess] = useState(false)
   if (connected && !hadAccess) setHadAccess(true)
+  useEffect(() => {
+    // A service worker would answer the next reload with this release again.
+    if (outdated) navigator.serviceWorker?.getRegistration().then((it) => it?.unregister())
+  }, [outdated])
 
   if (error?.code === 'ROOM_DELETED') return <Notice title="This board was deleted" />
   if (denial === 'forbidden')

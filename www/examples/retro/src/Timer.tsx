@@ -1,10 +1,12 @@
-import { useShared } from 'conflux-wasm/react'
+import { useShared, useStatus } from 'conflux-wasm/react'
 import { useEffect, useReducer } from 'react'
 import { useBoard, useCanEdit } from './board'
 
 export function Timer() {
   const board = useBoard()
   const canEdit = useCanEdit()
+  const { connected } = useStatus(board)
+  const [round] = useShared(board, 'round')
   const [timer] = useShared(board, 'timer')
   const [, tick] = useReducer((ticks) => ticks + 1, 0)
   useEffect(() => {
@@ -13,10 +15,19 @@ export function Timer() {
     return () => clearInterval(interval)
   }, [timer])
 
+  function start() {
+    if (round > 0 && !confirm('Start a new round? It replaces the last result.')) return
+    board.perform('startTimer', [round])
+  }
+
   // The room's clock is the same for everybody, even if a device's own clock is wrong.
   const now = board.node?.now() ?? Date.now()
   if (!timer || timer.endsAt < now)
-    return canEdit && <button onClick={() => board.perform('startTimer')}>Start voting</button>
+    return (
+      <button hidden={!canEdit} disabled={!connected} onClick={start}>
+        Start voting
+      </button>
+    )
   const seconds = Math.round((timer.endsAt - now) / 1000)
   return (
     <span role="timer">

@@ -28,8 +28,8 @@ function unsentTexts(shown: Columns, saved: Columns) {
 }
 
 /**
- * What a removed member has typed. Conflux does not know their drafts, and keeps the edits of one
- * who was offline pending, in case they are invited again.
+ * What a user was typing when they lost the board. Conflux does not know their drafts, and keeps the
+ * edits of one who was offline pending, in case they are invited again.
  */
 function useStrandedTexts() {
   const board = useBoard()
@@ -38,15 +38,18 @@ function useStrandedTexts() {
     let last: { shown: Columns; saved: Columns } | undefined
     const offered = new Set<string>()
     function update() {
-      const { hasState, connected, denial } = board.status()
+      const { hasState, connected, denial, error } = board.status()
       if (board.node?.status().hasState)
         last = { shown: board.get().columns, saved: board.getState().columns }
       if (!hasState) last = undefined // the user has logged out
-      if (connected) {
+      if (connected && last && offered.size > 0) {
+        // The user was invited again, so their pending edits are on the board.
+        const cards = Object.values(last.shown).flat()
+        setTexts((texts) => texts.filter((text) => !cards.some((card) => card.text === text)))
         offered.clear()
-        sessionStorage.removeItem(KEY)
       }
-      if (denial !== 'forbidden') return
+      if (connected) sessionStorage.removeItem(KEY)
+      if (denial !== 'forbidden' && error?.code !== 'ROOM_DELETED') return
       const stored: string[] = JSON.parse(sessionStorage.getItem(KEY) ?? '[]')
       const found = last ? unsentTexts(last.shown, last.saved) : []
       const fresh = [...stored, ...found].filter((text) => !offered.has(text))
@@ -77,6 +80,7 @@ export function Unsaved() {
 
   const texts = new Set([...handedBack.flatMap(textsOf), ...stranded])
   if (texts.size === 0) return null
+  const isCertain = handedBack.every(({ unconfirmed }) => !unconfirmed?.length)
   function close() {
     for (const entry of handedBack) entry.dismiss()
     forgetStranded()
@@ -84,7 +88,8 @@ export function Unsaved() {
   return (
     <aside className="unsaved" role="alert">
       <label>
-        Not saved. Copy your text: <textarea value={[...texts].join('\n')} readOnly />
+        {isCertain ? 'Not saved' : 'Possibly not saved'}. Copy your text:{' '}
+        <textarea value={[...texts].join('\n')} readOnly />
       </label>
       <button onClick={close}>Close</button>
     </aside>

@@ -28,6 +28,11 @@ export function Reveal() {
   const board = useBoard()
   const canEdit = useCanEdit()
   const [timer] = useShared(board, 'timer')
+  const { connected } = useStatus(board)
   if (!timer || !canEdit) return null
-  return <button onClick={() => board.perform('reveal', [timer.id])}>Reveal now</button>
+  return (
+    <button disabled={!connected} onClick={() => board.perform('reveal', [timer.id])}>
+      Reveal now
+    </button>
+  )
 }

@@ -1,8 +1,9 @@
 import { type Authorize, type Server, deleteRoom, revokeAccess } from 'conflux-wasm/server'
+import type { DocumentMethods } from 'conflux-wasm/shared'
 import express, { type ErrorRequestHandler, type Request } from 'express'
 import { z } from 'zod'
 import type { Entry } from './directory'
-import type { Card } from './state'
+import type { Card, initial } from './state'
 
 const Title = z.string().trim().min(1, 'Enter a title').max(100, 'That title is too long')
 const Role = z.enum(['editor', 'viewer'])
@@ -37,17 +38,24 @@ export const authorize: Authorize = async (request: Request, room) => {
   return { sub: userOf(request), name: userOf(request), role, claims: { history: true } }
 }
 
-export const fill = (columns: Record<string, Card[]>) => ({ columns })
+export const serverMethods = {
+  fill: (columns: Record<string, Card[]>) => ({ columns }),
+  dropBallot(user: string) {
+    const { [user]: ballot, ...ballots } = this.getState().ballots
+    return ballot ? { ballots } : null
+  },
+} satisfies DocumentMethods<typeof initial>
 
-async function copy(from: string, to: string) {
+async function copy(from: string, to: string, user: string) {
   const { columns } = (await server.read(from)).state
-  await server.perform(to, 'fill', [columns])
+  await server.perform(to, 'fill', [columns], { as: { sub: user, name: user } })
   const cards = Object.values<Card[]>(columns).flat()
   for (const id of new Set(cards.flatMap(({ image }) => image?.id ?? []))) {
     const path = (room: string) => `/api/rooms/${room}/files/${encodeURIComponent(id)}`
     const file = await server.fetch(path(from))
     const body = await file.arrayBuffer()
-    if (file.status === 404 || file.status === 410) continue // not uploaded yet, or removed
+    if (file.status === 404) throw refusal(409, 'An image has not finished uploading')
+    if (file.status === 410) continue // removed
     const result = file.ok ? await server.fetch(path(to), { method: 'PUT', body }) : file
     if (!result.ok) throw new Error(`Copying the file ${id} failed with ${result.status}`)
   }
@@ -65,9 +73,14 @@ api.get('/', async (request, response) => response.json(await boardsOf(request))
 
 api.post(['/', '/:id/duplicate'], async (request, response) => {
   const original = request.params.id ? await boardOf(request) : null
-  const id = crypto.randomUUID()
-  await change('create', id, Title.parse(request.body.title), userOf(request))
-  if (original) await copy(roomOf(original.id), roomOf(id))
+  const [id, title] = [crypto.randomUUID(), Title.parse(request.body.title)]
+  try {
+    if (original) await copy(roomOf(original.id), roomOf(id), userOf(request))
+  } catch (error) {
+    await deleteRoom(server, roomOf(id))
+    throw error
+  }
+  await change('create', id, title, userOf(request)) // last, so that only a whole copy is listed
   response.json({ id })
 })
 
@@ -102,6 +115,7 @@ api.patch('/:id/members', async (request, response) => {
   if (user === userOf(request)) throw refusal(400, "The owner's role cannot change")
   await change('setRole', id, user, role) // first, or `authorize` would let the user back in
   await revokeAccess(server, roomOf(id), user)
+  if (role !== 'editor') await server.perform(roomOf(id), 'dropBallot', [user])
   response.json({ id })
 })
 

@@ -25,12 +25,11 @@ export async function refresh() {
   if (boards) localStorage.setItem('boards', JSON.stringify({ user, boards }))
   list = boards ? { boards } : { ...list, problem: response?.status === 401 ? 'login' : 'offline' }
   for (const listener of listeners) listener()
-  // Nothing tells the page that the server is back, or that somebody has joined.
+  // Nothing tells the page of a new title or member, or that the server is back.
   clearTimeout(timer)
-  const isWaiting = list.problem === 'offline' || document.querySelector('.share[open]')
-  if (isWaiting) timer = setTimeout(refresh, 3000)
+  if (!document.hidden) timer = setTimeout(refresh, 5000)
 }
-for (const event of ['focus', 'online']) addEventListener(event, refresh)
+for (const event of ['visibilitychange', 'online']) addEventListener(event, refresh)
 refresh()
 
 export const showFailure = (error: Error) =>

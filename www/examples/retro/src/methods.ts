@@ -22,9 +22,10 @@ export const methods = {
       for (const id of this.unseal<string[]>(ballot, user)) totals[id] = (totals[id] ?? 0) + 1
     return { timer: null, ballots: {}, totals }
   },
-  startTimer() {
-    const { timer } = this.getState()
+  startTimer(lastRound: number) {
+    const { round, timer } = this.getState()
     if (timer) return new Error('The timer is already running')
-    return { timer: { id: this.performId, endsAt: this.now + 120_000 } }
+    if (lastRound !== round) return new Error('Somebody else has started a round meanwhile')
+    return { round: round + 1, timer: { id: this.performId, endsAt: this.now + 120_000 } }
   },
 } satisfies DocumentMethods<typeof initial>

@@ -5,6 +5,6 @@ import { initial } from './state'
 export const rules = {
   initial,
   methods,
-  methodsOnly: ['timer', 'ballots', 'totals'],
+  methodsOnly: ['round', 'timer', 'ballots', 'totals'],
   merge: { 'columns.*.*.text': { kind: 'text' } },
 } satisfies DocumentRules<typeof initial>

@@ -15,6 +15,7 @@ export const Board = z.strictObject({
     return new Set(ids).size === ids.length
   }, 'That card is already on the board'),
   // Only methods can change these.
+  round: z.any(),
   timer: z.any(),
   ballots: z.any(),
   totals: z.any(),

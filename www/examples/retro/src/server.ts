@@ -1,7 +1,7 @@
 import { runEffects } from 'conflux-wasm/effects'
 import type { DocumentOptions, Server, ServerConfig } from 'conflux-wasm/server'
 import express from 'express'
-import { authorize, boardRoutes, fill } from './boards'
+import { authorize, boardRoutes, serverMethods } from './boards'
 import { directory } from './directory'
 import { login } from './login'
 import { rules } from './rules'
@@ -11,7 +11,7 @@ import type { initial } from './state'
 
 const retro = {
   shared: rules,
-  methods: { fill },
+  methods: serverMethods,
   validate: (_change, _state, _performer, next) =>
     Board.safeParse(next).error?.issues[0].message ?? true,
   sealKeys: [setting('SEAL_KEY')],

@@ -4,7 +4,7 @@ import options, { routes } from './server'
 
 const server = await createServer(options)
 const app = express().set('trust proxy', 1).use(routes(server), express.static('dist'))
-app.get(['/boards/:id', '/join/:id'], (_request, response) =>
+app.get(['/boards{/:id}', '/join{/:id}'], (_request, response) =>
   response.sendFile('index.html', { root: 'dist' }),
 )
 server.attach(app.listen(Number(process.env.PORT || 3000), '127.0.0.1'))
