@@ -41,6 +41,7 @@ it('a member who was removed while offline finds their text through the list', a
   await ben.goto(server.address)
   await ben.click('text=A board that you can no longer open')
   await hasUnsaved(ben, 'Friday demos are fun')
+  assert.match(await ben.textContent('.unsaved'), /^Not saved/)
 })
 
 it('text that is saved after a new invitation is no longer called unsaved', async (t) => {
@@ -68,28 +69,11 @@ it('a board that is deleted during typing hands back the text and the draft', as
   await ann.click('li >> text=Delete')
   await ben.waitForSelector('text=This board was deleted')
   await hasUnsaved(ben, 'Friday demos are fun\nHalf a thou')
+  // The page has sent the first letter, and got no answer.
+  assert.match(await ben.textContent('.unsaved'), /^Possibly not saved/)
   await shots(ben, 'deleted-unsaved')
   await ben.reload()
   await hasUnsaved(ben, 'Friday demos are fun\nHalf a thou')
-})
-
-it('an edit whose outcome is unknown is not called unsaved', async (t) => {
-  const { ann, ben, sockets } = await setUpEditor(t)
-  sockets.hold()
-  await typeAtEnd(ben, ' are fun')
-  await column(ann, 'Went well').getByText('Delete').click()
-  await hasCards(ben, 'Went well', [])
-  await sockets.mend()
-  await hasUnsaved(ben, 'Friday demos are fun')
-  assert.match(await ben.textContent('.unsaved'), /^Not saved/)
-  // Only an outage of a week leaves an outcome unknown, so this edits the stored entry.
-  await ben.evaluate(() => {
-    for (const [key, value] of Object.entries(localStorage))
-      localStorage.setItem(key, value.replaceAll('"dropped"', '"unconfirmed"'))
-  })
-  await ben.reload()
-  await hasUnsaved(ben, 'Friday demos are fun')
-  assert.match(await ben.textContent('.unsaved'), /^Possibly not saved/)
 })
 
 it("a removed member's votes do not count", async (t) => {

@@ -13,7 +13,7 @@ async function unsentBoards() {
   return unsent.map(({ room }) => room.replace('retro-', ''))
 }
 
-/** Sends the edits that were unsaved when the user left a board. */
+/** Sends the edits that were unsaved when the user left a board, and again after an outage. */
 function useUnsent(boards: Listed[] | undefined, isOnline: boolean) {
   const [unsent, setUnsent] = useState<string[]>([])
   const [rejected, setRejected] = useState<string[]>([])
