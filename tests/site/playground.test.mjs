@@ -6,48 +6,10 @@ import { it } from 'node:test'
 import { fromFragment, toFragment } from '../../www/site/playground/fragment.js'
 import { leftOut } from '../browser/support.mjs'
 import { PHONE, folder, openWebsite, overflows, shot } from './host.mjs'
+import { REDUCE, add, crash, formed, load, opener, shows } from './playground.mjs'
 
 const { url, browser, requests } = await openWebsite()
-const REDUCE = 'const reduce = (list = [], item) => (item ? [...list, item] : list)'
-
-const open = async (t, fragment = '', options = undefined) => {
-  const context = await browser.newContext(options)
-  t.after(() => context.close())
-  // Not `openPage`, because browsers report the errors that these programs are meant to cause as
-  // errors of the page.
-  const page = await context.newPage()
-  await page.goto(`${url}playground/${fragment}`)
-  return page
-}
-const shows = (page, selector, text) =>
-  page.waitForFunction(
-    ([selector, text]) =>
-      document.querySelector(selector)?.textContent.replace(/\s+/g, ' ').includes(text),
-    [selector, text],
-    { polling: 20 },
-  )
-const formed = (page) =>
-  page.waitForFunction(
-    () =>
-      [...document.querySelectorAll('.role')]
-        .map((role) => role.textContent)
-        .sort()
-        .join() === 'follower,follower,leader',
-    null,
-    { polling: 20 },
-  )
-const add = (page, id, item) =>
-  page.evaluate(
-    ([id, item]) => {
-      document.querySelector(`#${id} input`).value = item
-      document.querySelector(`#${id} form button`).click()
-    },
-    [id, item],
-  )
-const crash = (page, id) =>
-  page.evaluate((id) => document.querySelector(`#${id} .crash`).click(), id)
-const load = (page, source) =>
-  page.evaluate((fragment) => void (location.hash = fragment), toFragment(source))
+const open = opener({ url, browser })
 
 it('shares the state, continues without a crashed leader, and loses nothing when all nodes crash', async (t) => {
   const page = await open(t)
@@ -172,7 +134,7 @@ it("gives a program neither the network nor the site's storage", async (t) => {
   )
 })
 
-it('runs every example that the docs link to it', async (t) => {
+it('runs every example that the docs link to it, and commits its first click', async (t) => {
   const pages = (await readdir(path.join(folder, 'docs'))).filter((name) => name.endsWith('.html'))
   const texts = await Promise.all(
     pages.map((name) => readFile(path.join(folder, 'docs', name), 'utf8')),
@@ -190,6 +152,8 @@ it('runs every example that the docs link to it', async (t) => {
       '',
       fromFragment(fragment),
     )
+    await page.evaluate("document.querySelector('#A form button').click()")
+    await shows(page, '#A output', 'Committed')
   }
 })
 

@@ -7,8 +7,11 @@ import { compile } from './program.js'
 import { createSandbox } from './sandbox.js'
 import { createView } from './view.js'
 
+/** @import { Problem, Program } from './program.js' */
+
 /** How long after the last keystroke the program runs, in ms. */
 const DEBOUNCE = 200
+const MAX_WARNINGS = 10
 const THIRD_NODE =
   'Any two nodes are a majority, so crash one and the others continue. A restarted node reads its log and catches up.'
 
@@ -23,18 +26,32 @@ const download = async (name) => {
   throw new Error(`cannot load ${name}`)
 }
 
-const [example, runtime, sandbox] = await Promise.all([
+const [example, documentExample, runtime, sandbox] = await Promise.all([
   download('example.txt'),
+  download('shared.txt'),
   download('worker.js'),
   createSandbox(),
 ])
 
-/** @type {import('./program.js').Program | undefined} */
+/**
+ * The last text that compiled. It keeps running while the user is halfway through an edit.
+ * @type {Program | undefined}
+ */
 let program
+/**
+ * Why the editor's text is not what runs. Until that is fixed, it hides the program's problems.
+ * @type {Problem | undefined}
+ */
+let sourceProblem
+/** @type {Set<string>} */
+const warnings = new Set()
 /** @type {ReturnType<typeof startCluster> | undefined} */
 let cluster
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer
+
+/** @param {Problem} [problem] That of the running program. */
+const showProblem = (problem) => editor.showProblem(sourceProblem ?? problem)
 
 const views = Object.fromEntries(
   MEMBERS.map((id, index) => [
@@ -43,7 +60,11 @@ const views = Object.fromEntries(
       id,
       {
         toggle: () => cluster?.toggle(id),
-        perform: (name, args) => cluster?.perform(id, name, args),
+        reset: () => $('reset').click(),
+        perform(name, args) {
+          showProblem()
+          cluster?.perform(id, name, args)
+        },
         parametersOf: (name) => program?.parameters.get(name),
       },
       index === 2 ? THIRD_NODE : undefined,
@@ -51,23 +72,35 @@ const views = Object.fromEntries(
   ]),
 )
 $('nodes').append(...Object.values(views).map(({ element }) => element))
-for (const view of Object.values(views)) view.show({ type: 'status', role: 'crashed' })
+for (const view of Object.values(views)) view.show({ type: 'status', role: 'stopped' })
 
 const save = () => history.replaceState(null, '', toFragment(editor.getSource()))
 
-/** After a syntax error, the previous program keeps running. */
-const run = () => {
+/** @type {(id: string, event: any) => void} */
+const receive = (id, event) => {
+  if (event.type === 'problem') showProblem(event)
+  else if (event.type !== 'warning') views[id].show(event)
+  else if (warnings.size < MAX_WARNINGS && !warnings.has(event.message))
+    editor.showWarnings([...warnings.add(event.message)])
+}
+
+/** @param {boolean} [isReset] Restarts the nodes even if the text does not compile. */
+const run = (isReset = false) => {
   clearTimeout(timer)
   try {
     program = compile(editor.getSource())
-  } catch (/** @type {any} */ problem) {
-    return editor.showProblem(problem)
+    sourceProblem = undefined
+  } catch (/** @type {any} */ { message, line }) {
+    const note = program ? ' The nodes still have the previous program.' : ''
+    sourceProblem = { message: String(message).replace(/\.?$/, `.${note}`), line }
   }
-  editor.showProblem()
+  showProblem()
+  if (!program || (sourceProblem && !isReset)) return
   cluster?.stop()
-  cluster = startCluster(sandbox, program, runtime, (id, event) =>
-    event.type === 'problem' ? editor.showProblem(event) : views[id].show(event),
-  )
+  warnings.clear()
+  editor.showWarnings([])
+  for (const view of Object.values(views)) view.clear()
+  cluster = startCluster(sandbox, program, runtime, receive)
 }
 
 const editor = createEditor(example, () => {
@@ -93,9 +126,24 @@ const openFragment = () => {
 addEventListener('hashchange', openFragment)
 openFragment()
 
-// A new entry in the history, so that Back returns to the user's program.
-$('shared').onclick = async () => (location.hash = toFragment(await download('shared.txt')))
-$('reset').onclick = run
+/**
+ * Adds an entry to the history, so that Back returns to the user's program.
+ * @param {string} source
+ */
+const openExample = (source) => {
+  if (editor.getSource() !== source) {
+    save()
+    history.pushState(null, '', toFragment(source))
+  }
+  editor.setSource(source)
+  run()
+}
+$('reducer').onclick = () => openExample(example)
+$('shared').onclick = () => openExample(documentExample)
+$('reset').onclick = () => {
+  save()
+  run(true)
+}
 $('copy').onclick = async () => {
   save()
   // The clipboard needs https and permission.

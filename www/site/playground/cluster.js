@@ -1,7 +1,7 @@
 // Three nodes in sandboxed workers. The page forwards their frames, keeps their storage, and stops
 // them if one hangs.
 
-/** @import { Program } from './program.js' */
+/** @import { Problem, Program } from './program.js' */
 /** @import { Sandbox } from './sandbox.js' */
 
 export const MEMBERS = ['A', 'B', 'C']
@@ -23,14 +23,13 @@ const MAX_TEXT = 20_000
 const MAX_METHODS = 50
 
 /** @param {any} event */
-const truncate = ({ type, line, pending, names, ...texts }) => {
+const truncate = ({ type, line, names, ...texts }) => {
   const [text, message, error, role] = ['text', 'message', 'error', 'role'].map(
     (name) => texts[name] && String(texts[name]).slice(0, MAX_TEXT),
   )
   return {
     type,
     line,
-    pending: Number(pending),
     names: names?.slice(0, MAX_METHODS),
     text,
     message,
@@ -69,12 +68,19 @@ export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
     const isEvent = !['frame', 'append', 'replace', 'pong'].includes(message.type)
     sender.messages += isEvent ? EVENT_COST : 1
     if (sender.messages > MAX_MESSAGES) abort(id, 'sent too many messages')
+    else if (message.type === 'failed') fail(id, truncate(message))
     else if (isEvent) emit(id, truncate(message))
     else if (message.type === 'append') disks[id].push(message.bytes)
     else if (message.type === 'replace') disks[id] = [message.bytes]
     else if (message.type === 'frame') forward(id, message)
     else if (sender.nonce && message.nonce === sender.nonce)
       Object.assign(sender, { nonce: undefined, patience: MAX_MISSED })
+  }
+
+  /** A node cannot tell a crashed majority from a slow one, but the page can. */
+  const emitMajority = () => {
+    for (const id of running.keys())
+      emit(id, { type: 'majority', hasMajority: running.size > MEMBERS.length / 2 })
   }
 
   /**
@@ -94,26 +100,31 @@ export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
     })
     running.set(id, { ...worker, nonce, patience: MAX_STARTING, messages: 0 })
     emit(id, { type: 'status', role: 'starting' })
+    emitMajority()
   }
 
-  /** @param {string} id */
-  const crash = (id) => {
+  /** @type {(id: string, role: 'crashed' | 'failed' | 'stopped') => void} */
+  const terminate = (id, role) => {
     running.get(id)?.terminate()
     running.delete(id)
-    emit(id, { type: 'status', role: 'crashed' })
+    emit(id, { type: 'status', role })
+    emitMajority()
   }
 
   /**
    * Stops all nodes, because the others would retry a perform and fail in turn.
-   * @type {(id: string, why: string) => void}
+   * @type {(id: string, problem: Problem) => void}
    */
-  const abort = (id, why) => {
-    MEMBERS.forEach(crash)
-    emit(id, {
-      type: 'problem',
+  const fail = (id, problem) => {
+    for (const id of MEMBERS) terminate(id, 'failed')
+    emit(id, { ...problem, type: 'problem' })
+  }
+
+  /** @type {(id: string, why: string) => void} */
+  const abort = (id, why) =>
+    fail(id, {
       message: `Node ${id} ${why}, so the program was stopped. Is there an infinite loop?`,
     })
-  }
 
   const watchdog = setInterval(() => {
     for (const [id, worker] of running) {
@@ -130,12 +141,12 @@ export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
      * Crashes a running node, or restarts a crashed one.
      * @param {string} id
      */
-    toggle: (id) => (running.has(id) ? crash(id) : start(id)),
+    toggle: (id) => (running.has(id) ? terminate(id, 'crashed') : start(id)),
     /** @type {(id: string, name: string, args: unknown[]) => void} */
     perform: (id, name, args) => running.get(id)?.send({ type: 'perform', name, args }),
     stop() {
       clearInterval(watchdog)
-      MEMBERS.forEach(crash)
+      for (const id of MEMBERS) terminate(id, 'stopped')
     },
   }
 }

@@ -1,10 +1,10 @@
-// The code editor, and the problem that is shown in and below it.
+// The code editor, and the messages that are shown in and below it.
 import { javascript } from '@codemirror/lang-javascript'
 import { syntaxHighlighting } from '@codemirror/language'
 import { lintGutter, setDiagnostics } from '@codemirror/lint'
 import { classHighlighter } from '@lezer/highlight'
 import { EditorView, basicSetup } from 'codemirror'
-import { $ } from '../../demo/dom.js'
+import { $, make } from '../../demo/dom.js'
 
 /**
  * @param {string} source
@@ -24,6 +24,10 @@ export const createEditor = (source, onChange) => {
       EditorView.updateListener.of(({ docChanged }) => docChanged && onChange()),
     ],
   })
+  // A message takes its room from the editor, and must not hide the line that is being typed.
+  new ResizeObserver(() => {
+    if (view.hasFocus) view.dispatch({ scrollIntoView: true })
+  }).observe(view.dom)
   return {
     getSource: () => view.state.doc.toString(),
     setSource: (/** @type {string} */ insert) =>
@@ -48,6 +52,11 @@ export const createEditor = (source, onChange) => {
       )
       $('problem').hidden = !problem
       $('problem').textContent = problem ? `${line ? `Line ${number}: ` : ''}${message}` : ''
+    },
+    /** @param {string[]} warnings */
+    showWarnings(warnings) {
+      $('warnings').hidden = warnings.length === 0
+      $('warnings').replaceChildren(...warnings.map((text) => make('li', {}, `Warning: ${text}`)))
     },
   }
 }

@@ -3,10 +3,17 @@ import { parse } from 'acorn'
 
 /** @typedef {{ message: string, line?: number }} Problem */
 /**
- * @typedef {{ name: string, value: string }} Parameter `value` is the default, as a user would type
- *   it.
+ * @typedef {{ name: string, value: string }} Parameter `value` is what its field starts
+ *   with.
  */
 /** @typedef {{ script: string, lines: number, parameters: Map<string, Parameter[]> }} Program */
+
+/** @type {Record<string, string>} */
+const SAMPLES = {
+  methods: ', such as: const methods = { add: (item) => ({ item }) }',
+  reduce: ', such as: const reduce = (list = [], action) => list',
+  buttons: ", such as: const buttons = { clear: () => board.set('items', []) }",
+}
 
 /** @type {(message: string, line?: number) => Error & Problem} */
 const problem = (message, line) => Object.assign(new Error(message), { line })
@@ -34,8 +41,9 @@ const statementsOf = (source, sourceType) => {
  * @returns {Parameter}
  */
 const parameterOf = ({ name, left, right }) => {
-  const literal = right?.type === 'Literal' ? right : undefined
-  return { name: name ?? left?.name ?? 'JSON', value: literal ? String(literal.value) : '' }
+  const literal = right?.type === 'Literal' ? String(right.value) : ''
+  // Without a default, the name is the sample: an empty field would pass `undefined`.
+  return { name: name ?? left?.name ?? 'JSON', value: name ?? literal }
 }
 
 /**
@@ -62,10 +70,12 @@ export const compile = (source) => {
   // Scripts have a different grammar: `<!--` starts a comment, and `import.meta` and a top-level
   // `await` are errors.
   statementsOf(body, 'script')
-  const names =
-    declared.has('buttons') && !declared.has('methods') ? ['buttons'] : ['methods', 'reduce']
+  const isDocument =
+    !(declared.has('methods') && declared.has('reduce')) &&
+    (declared.has('buttons') || /\bcreateShared\s*\(/.test(source))
+  const names = isDocument ? ['buttons'] : ['methods', 'reduce']
   const missing = names.find((name) => !declared.has(name))
-  if (missing) throw problem(`The program must declare \`${missing}\`.`)
+  if (missing) throw problem(`The program must declare \`${missing}\`${SAMPLES[missing]}`)
   /** @type {any[]} */
   const methods = declared.get(names[0])?.properties ?? []
   return {

@@ -17,7 +17,7 @@ const FRAME = `<!doctype html>
     const [port, errors] = ports
     worker.onerror = (event) => {
       event.preventDefault()
-      errors.postMessage({ type: 'problem', message: event.message ?? 'The worker cannot start.', line: event.lineno })
+      errors.postMessage({ type: event.message ? 'problem' : 'failed', message: event.message ?? 'The worker cannot start.', line: event.lineno })
     }
     worker.postMessage(id, [port])
     workers.set(id, [worker, url])
