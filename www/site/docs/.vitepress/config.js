@@ -7,9 +7,11 @@ import { defineConfig } from 'vitepress'
 import llms from 'vitepress-plugin-llms'
 import { project } from '../../../../xtask/project.mjs'
 import { SECTIONS } from '../../header.js'
+import { errorAnchors } from './error-codes.js'
 import { playgroundLinks } from './examples.js'
 import { repositoryLinks } from './links.js'
 import { BASE, relocateScripts } from './relocate.js'
+import { searchOptions } from './search.js'
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url))
 const srcDir = path.join(root, 'docs')
@@ -51,7 +53,7 @@ export default defineConfig({
     // Braces are never attributes.
     attrs: { disable: true },
     config(markdown) {
-      markdown.use(repositoryLinks, { root, repository }).use(playgroundLinks)
+      markdown.use(repositoryLinks, { root, repository }).use(playgroundLinks).use(errorAnchors)
       // Vue would evaluate double braces in inline code.
       markdown.renderer.rules.code_inline = (tokens, index) =>
         `<code v-pre>${markdown.utils.escapeHtml(tokens[index].content)}</code>`
@@ -66,7 +68,7 @@ export default defineConfig({
         : { text, link: `/../${folder}`, target: '_self' },
     ),
     sidebar,
-    search: { provider: 'local' },
+    search: { provider: 'local', options: searchOptions(read('index.md')) },
     ...(repository && {
       socialLinks: [{ icon: 'github', link: repository }],
       editLink: { pattern: `${repository}/blob/HEAD/docs/:path` },
