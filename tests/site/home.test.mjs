@@ -46,6 +46,29 @@ for (const [size, options] of [
   }
 }
 
+it('a node whose peers are both offline does not claim to be in sync', async (t) => {
+  const page = await openPage(await newContext(t, PHONE), url)
+  await agree(page, 3)
+  const texts = () => page.locator('output').allTextContents()
+  for (const color of ['teal', 'orange']) await page.tap(`[data-color=${color}] input`)
+  assert.deepEqual(await texts(), ['Offline', 'Offline', 'No majority'])
+  await page.tap('[data-color=violet] button')
+  await page.tap('[data-color=teal] input')
+  await page.waitForSelector('[data-color=teal] li:nth-child(4):not(.pending)')
+  await page.waitForSelector('[data-color=violet] output:text-matches("In sync|Leader")')
+})
+
+it("an example's source is readable on a phone, in both themes", async (t) => {
+  for (const colorScheme of ['light', 'dark']) {
+    const page = await openPage(await newContext(t, { ...PHONE, colorScheme }), `${url}examples/`)
+    await page.tap('text=Job queue')
+    await page.tap('.files >> text=worker.mjs')
+    await page.waitForURL(/#worker\.mjs$/)
+    await shot(page, `source-${colorScheme}`)
+    assert.deepEqual([await violations(page), await overflows(page)], [[], false])
+  }
+})
+
 it('its code runs as it is written', async (t) => {
   const page = await openPage(await newContext(t), url)
   const code = (await page.textContent('pre')).replace(/^import .*/, '')
@@ -77,11 +100,11 @@ it('every section has the same links at its top', async (t) => {
     )
 })
 
-it('each example shares what is entered with a second tab', async (t) => {
+it('each example shares what is entered with a second tab, and links back to the site', async (t) => {
   const context = await newContext(t)
   const list = await openPage(context, `${url}examples/`)
   assert.deepEqual(await violations(list), [])
-  const addresses = await list.$$eval('h2 a', (links) => links.map(({ href }) => href))
+  const addresses = await list.$$eval('a.app', (links) => links.map(({ href }) => href))
   assert.equal(addresses.length, 2)
   for (const address of addresses) {
     const pages = [await openPage(context, address), await openPage(context, address)]
@@ -90,6 +113,9 @@ it('each example shares what is entered with a second tab', async (t) => {
     await pages[1].press(field, 'Enter')
     await pages[0].bringToFront()
     await pages[0].waitForFunction("document.body.innerText.includes('seen in both')")
+    assert.ok(await pages[0].evaluate('document.documentElement.scrollHeight <= innerHeight'))
+    await pages[0].click('text=Conflux examples')
+    await pages[0].waitForURL(`${url}examples/`)
     await Promise.all(pages.map((page) => page.close()))
   }
 })

@@ -1,4 +1,4 @@
-// Builds the examples that need no relay, and the page that lists them.
+// Builds the examples that need no relay.
 import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -26,6 +26,41 @@ const libraries = {
     ),
 }
 
+const BAR_HEIGHT = '36px'
+
+/**
+ * An example that fills the window gets what the bar leaves of it.
+ * @type {esbuild.Plugin}
+ */
+const belowBar = {
+  name: 'below-bar',
+  setup: (build) =>
+    build.onLoad({ filter: /\.css$/ }, (file) => ({
+      contents: readFileSync(file.path, 'utf8').replaceAll(
+        '100dvh',
+        `calc(100dvh - ${BAR_HEIGHT})`,
+      ),
+      loader: 'css',
+    })),
+}
+
+/**
+ * A bar above an example, with the way back to the site. The shadow root keeps it from the
+ * example's styles and selectors.
+ * @param {string} name
+ */
+const barOf = (name) => `
+<style>html { padding-top: ${BAR_HEIGHT}; }</style>
+<site-bar><template shadowrootmode="open">
+  <style>
+    :host { position: absolute; inset: 0 0 auto; }
+    nav { display: flex; justify-content: space-between; padding: 0 16px; background: #0f6e66; }
+    a { color: #fff; font: 550 14px/${BAR_HEIGHT} system-ui, sans-serif; }
+  </style>
+  <nav aria-label="Site"><a href="../">← Conflux examples</a><a href="../${name}.html">Source</a></nav>
+</template></site-bar>
+`
+
 /** @type {(site: string, conflux: string, options: esbuild.BuildOptions) => Promise<unknown>} */
 export const buildExamples = (site, conflux, options) =>
   Promise.all(
@@ -44,7 +79,7 @@ export const buildExamples = (site, conflux, options) =>
         jsx: 'automatic',
         splitting: true,
         define,
-        plugins: [...(options.plugins ?? []), libraries],
+        plugins: [...(options.plugins ?? []), libraries, belowBar],
       })
       for (const file of RUNTIME) cpSync(path.join(conflux, file), path.join(outdir, file))
       const assets = readdirSync(outdir)
@@ -52,7 +87,9 @@ export const buildExamples = (site, conflux, options) =>
         cpSync(path.join(from, 'public'), outdir, { recursive: true })
       writeFileSync(
         path.join(outdir, 'index.html'),
-        page.replace(/"\/src\/(\w+)\.(js|css)x?"/g, '"$1.$2"'),
+        page
+          .replace(/"\/src\/(\w+)\.(js|css)x?"/g, '"$1.$2"')
+          .replace(/(<\/body>\s*)?<\/html>/, `${barOf(name)}$&`),
       )
       freeze(outdir, assets)
     }),

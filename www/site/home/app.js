@@ -8,6 +8,20 @@ const part = (/** @type {Element} */ card, /** @type {string} */ selector) =>
   /** @type {HTMLInputElement} */ (card.querySelector(selector))
 
 /**
+ * @param {import('../../package/types/index.js').Status} status
+ * @param {boolean} isOffline
+ */
+const describe = ({ pending, phase, role, leaderId }, isOffline) => {
+  const online = cards.filter((card) => !part(card, 'input').checked).length
+  if (!isOffline && online <= cards.length / 2) return 'No majority'
+  if (pending > 0) return `${pending} pending`
+  if (isOffline) return 'Offline'
+  if (phase === 'forming') return 'Starting…'
+  if (leaderId === null) return 'Electing…'
+  return role === 'leader' ? 'Leader' : 'In sync'
+}
+
+/**
  * @param {Function} conflux
  * @param {HTMLElement} card
  */
@@ -24,11 +38,7 @@ const start = (conflux, card) => {
   })
   const [button, offline] = [part(card, 'button'), part(card, 'input')]
   const render = () => {
-    const [dots, saved, { pending, role }] = [
-      node.getProvisionalState(),
-      node.getState().length,
-      node.status(),
-    ]
+    const [dots, saved] = [node.getProvisionalState(), node.getState().length]
     const items = dots.map((/** @type {{ color: string }} */ dot, /** @type {number} */ i) =>
       Object.assign(document.createElement('li'), {
         className: `${dot.color} ${i < saved ? '' : 'pending'}`,
@@ -36,14 +46,7 @@ const start = (conflux, card) => {
       }),
     )
     part(card, 'ol').replaceChildren(...items.slice(-SHOWN))
-    const text =
-      pending > 0
-        ? `${pending} pending`
-        : offline.checked
-          ? 'Offline'
-          : role === 'leader'
-            ? 'Leader'
-            : 'In sync'
+    const text = describe(node.status(), offline.checked)
     if (part(card, 'output').textContent !== text) part(card, 'output').textContent = text
   }
   node.subscribe(render)
@@ -53,6 +56,7 @@ const start = (conflux, card) => {
   node.on('rejected', render)
   button.onclick = () => node.perform('add', [color])
   offline.onchange = () => node.simulate({ isolated: offline.checked })
+  for (const other of cards) part(other, 'input').addEventListener('change', render)
   node.ready.then(() => {
     button.disabled = offline.disabled = false
     button.click()
