@@ -74,9 +74,9 @@ fn a_lost_majority_is_explained() {
     assert_says(
         &lab,
         "No voter reaches a majority",
-        "n1, n2 and n3 are dead.\nn4 and n5 reach only 2",
+        "n1, n2 and n3 are dead.\nn4 and n5 each reach only 2",
     );
-    assert_says(&lab, "", "To recover, restart a node.");
+    assert_says(&lab, "", "To recover, restart dead nodes.");
 }
 
 #[test]

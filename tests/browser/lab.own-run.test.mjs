@@ -12,6 +12,7 @@ const DESKTOP = { viewport: { width: 1280, height: 800 } }
 const TABLET = { viewport: { width: 1024, height: 768 } }
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 const emulated = leftOut({ others: 'only Chromium emulates a phone' })
+const doubleClicks = leftOut({ firefox: 'its driver sends two single clicks' })
 
 let browser, relay
 
@@ -135,7 +136,10 @@ describe('the story of a run that the visitor has changed', () => {
     await page.click(control('write x'))
     assert.match(await card(page), /n4 still acts as the leader of term 1/)
     await scrub(page)
-    assert.match(await card(page), /n4 and n5 reach only 2 of 5 voters.*neither elect a leader nor/)
+    assert.match(
+      await card(page),
+      /n4 and n5 each reach only 2 of 5 voters.*neither elect a leader nor/,
+    )
     assert.match(await card(page), /n4 has a request that waits/)
     assert.match(await events(page), /n4 steps down: no majority has responded/)
     await page.click('button:text-is("Reconnect all")')
@@ -232,7 +236,7 @@ describe('the controls', () => {
     assert.match(await events(page), /n4 is killed/)
   })
 
-  it('do not restart a node on a double click on Kill', async (t) => {
+  it('do not restart a node on a double click on Kill', doubleClicks, async (t) => {
     const page = await afterElection(t)
     await page.dblclick(node(4))
     await page.dblclick(control('Kill'))

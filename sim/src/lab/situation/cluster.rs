@@ -190,7 +190,7 @@ impl Cluster<'_> {
             about(
                 names,
                 &format!("reaches {count} (itself included), so it {cannot}."),
-                &format!("reach {count} (themselves included), so they {cannot}."),
+                &format!("each reach {count} (themselves included), so they {cannot}."),
             )
         };
         let mut sentences: Vec<_> = sides.iter().filter_map(describe).collect();
@@ -244,8 +244,8 @@ impl Cluster<'_> {
             });
         }
         let remedies = [
-            (self.nodes.iter().any(|node| !node.up), "restart a node"),
-            (self.nodes.iter().any(|node| node.up && node.frozen), "resume a node"),
+            (self.nodes.iter().any(|node| !node.up), "restart dead nodes"),
+            (self.nodes.iter().any(|node| node.up && node.frozen), "resume frozen nodes"),
             (!self.view.cuts.is_empty(), "reconnect the links"),
         ];
         let remedies: Vec<_> = remedies.iter().filter(|it| it.0).map(|it| it.1).collect();
