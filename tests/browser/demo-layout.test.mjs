@@ -184,17 +184,63 @@ it('gives a stroke to one finger, and moves the board with two', async (t) => {
   await allCount([phone], 1)
 })
 
-it('drags a note with one finger while another rests on the board', async (t) => {
+it('drags a note with one finger, and moves the board with two on a note', async (t) => {
   const page = await demo.open(await demo.device(t, UPRIGHT))
   const touch = await fingersOn(page)
   await page.tap('#add-note')
   const [[left, top]] = await assertTidy(page, 1)
   const { x, y } = await page.locator('.handle').boundingBox()
   await touch('Start', [0, x + 30, y + 10])
-  await touch('Start', [0, x + 30, y + 10], [1, 300, 600])
+  await touch('Move', [0, x + 30, y + 100])
+  await touch('Start', [0, x + 30, y + 100], [1, 300, 600])
   await touch('Move', [0, x + 30, y + 200], [1, 340, 650])
   await touch('End')
   const [[nowLeft, nowTop]] = await assertTidy(page, 1)
   assert.ok(nowLeft === left && nowTop > top + 190, `${[left, top, nowLeft, nowTop]}`)
+
+  const [boxes, board] = [await boxesIn(page), await page.locator('#board').boundingBox()]
+  await touch('Start', [0, x + 20, y + 200])
+  await touch('Start', [0, x + 20, y + 200], [1, x + 100, y + 200])
+  await touch('Move', [0, x + 80, y + 200], [1, x + 160, y + 200])
+  await touch('End')
+  assert.equal(Math.round((await page.locator('#board').boundingBox()).x - board.x), 60)
+  assert.deepEqual(await assertTidy(page, 1), boxes)
   await allCount([page], 0)
+})
+
+it('takes a tap right after a fast stroke, and makes a note of a double tap', async (t) => {
+  const page = await demo.open(await demo.device(t, UPRIGHT))
+  const session = await page.context().newCDPSession(page)
+  const button = await page.locator('#add-note').boundingBox()
+  // The times are the events' own, so the machine's speed does not matter.
+  let timestamp = Date.now() / 1000
+  const send = (type, x, y) => {
+    const touchPoints = type === 'End' ? [] : [{ x, y }]
+    timestamp += 0.016
+    return session.send('Input.dispatchTouchEvent', {
+      type: `touch${type}`,
+      touchPoints,
+      timestamp,
+    })
+  }
+  await send('Start', 60, 600)
+  for (let x = 110; x < 370; x += 50) await send('Move', x, 600)
+  await send('End')
+  for (const type of ['Start', 'End']) await send(type, button.x + 20, button.y + 20)
+  await allRead([page], [''])
+  for (const type of ['Start', 'End', 'Start', 'End']) await send(type, 100, 350)
+  await page.keyboard.type('Tapped')
+  await allRead([page], ['', 'Tapped'])
+  await allCount([page], 1)
+})
+
+it('moves a note with the keyboard', async (t) => {
+  const [page] = await demo.tabs(t, 1)
+  await addNote(page, 'Keys')
+  const [[left, top]] = await assertTidy(page, 1)
+  for (const key of ['Escape', 'ArrowRight', 'ArrowDown']) {
+    await page.keyboard.press(key)
+    await assertTidy(page, 1)
+  }
+  assert.deepEqual((await boxesIn(page))[0].slice(0, 2), [left + 40, top + 40])
 })

@@ -138,6 +138,34 @@ it('tells the other tabs where a shared board went, and invites once', async (t)
   assert.equal(await ann.locator('#moved a').evaluate(({ href }) => href), address)
   await ann.click('#share')
   await ann.waitForSelector('#question:has-text("without the guests")')
+  await ann.click('#yes')
+  await ann.waitForSelector('#invitation[open]')
+  const second = ann.url()
+  await tab.click('#back')
+  await tab.waitForSelector('#shared a')
+  const links = await tab.locator('#shared a').evaluateAll((all) => all.map(({ href }) => href))
+  assert.deepEqual(links, [address, second])
+})
+
+it('stays where it is if it cannot share, or has no other tab to take over', async (t) => {
+  const [page] = await demo.tabs(t, 1)
+  await page.waitForSelector('#share:enabled')
+  await demo.outage(async () => {
+    await page.click('#share')
+    await page.waitForSelector('#note:has-text("its server is not responding")')
+  })
+  await page.click('#crash')
+  await page.waitForSelector('#note:has-text("Open a second tab first")')
+  assert.deepEqual([page.url(), await page.isVisible('#moved')], [demo.url, false])
+})
+
+it('tells a user whose note is removed while they write in it', async (t) => {
+  const [ann, bob] = await demo.room(t, DESKTOP, DESKTOP)
+  await addNote(bob, 'Half a sent')
+  await allRead([ann, bob], ['Half a sent'])
+  await ann.click('.note button')
+  await bob.waitForSelector('#note:has-text("that you were writing in was removed")')
+  assert.equal(await ann.isVisible('#note'), false)
 })
 
 it('tells a guest without a connection, and does not call the board empty', async (t) => {

@@ -96,6 +96,19 @@ it('keeps the words that another user has typed in a restored note', async (t) =
   await allRead(pages, ['Second'])
 })
 
+it('keeps what others add while the history is open', async (t) => {
+  const pages = await demo.tabs(t, 2)
+  const [ann, bob] = pages
+  await addNote(ann, 'Seen')
+  await allRead(pages, ['Seen'])
+  await ann.click('#history')
+  await ann.getByRole('slider', { name: 'Moment' }).press('Home')
+  await addNote(bob, 'Unseen')
+  await ann.waitForFunction('node.getState().notes.length === 2')
+  await ann.getByRole('button', { name: 'Restore this version' }).click()
+  await allRead(pages, ['Unseen'])
+})
+
 it('restores a board that is larger than an action, and undoes that', async (t) => {
   const [page] = await demo.tabs(t, 1)
   await page.evaluate(async () => {

@@ -254,7 +254,7 @@ describe('the demo', () => {
     await relay.stop('SIGKILL')
     await guest.waitForSelector('#away:has-text("There is no connection.")')
     assert.equal(await draw(guest, [300, 100], [100, 200]), 2, 'it shows at once')
-    await guest.waitForSelector('#away:has-text("One change waits here")')
+    await guest.waitForSelector('#away:has-text("Your changes wait here")')
     await start(relay.port)
     await host.waitForFunction('node.getState().strokes.keys.length === 2')
     await guest.waitForSelector('#away', { state: 'hidden' })

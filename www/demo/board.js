@@ -6,11 +6,12 @@ import { createInk, dark } from './ink.js'
 import { arrange, emptiestPlace, freeBox } from './layout.js'
 import { fail, tell } from './messages.js'
 import { createNotes } from './notes.js'
-import { followPen } from './pen.js'
 import { acceptPhotos } from './photos.js'
+import { followPointers } from './pointers.js'
 import { createView } from './view.js'
 
 /** @import { Me } from './me.js' */
+/** @import { Gesture } from './pointers.js' */
 /** @import { Board, Note } from './shared.js' */
 /** @typedef {import('../package/types/index.js').Node<Board, any>} Source A node or its history. */
 /** @typedef {[method: string, args: unknown[]]} Call */
@@ -28,6 +29,8 @@ import { createView } from './view.js'
 
 /** So much of an unfinished stroke is shown to others: a message has a limit. */
 const SHOWN = 1200
+/** How far the pen moves between two points of a stroke, in units of the board. */
+const STEP = 3
 
 /**
  * Returns a function that makes the board show a history, or the node again.
@@ -81,23 +84,41 @@ export const showBoard = (app) => {
     if (added && !image) notes.focus(added.id)
   }
 
-  followPen(view, {
-    onLine(points) {
-      line = points
-      say({ line: points?.slice(-SHOWN) ?? null })
+  /** @type {(start: number[]) => Gesture} */
+  const beginStroke = (start) => {
+    const points = [...start, ...start]
+    /** @param {number[] | null} next */
+    const show = (next) => {
+      line = next
+      say({ line: next?.slice(-SHOWN) ?? null })
       drawSoon()
-    },
-    onStroke(points) {
-      line = null
-      // Others see the unfinished stroke until they have the real one.
-      act(['draw', [points, me.hue]]).then(() => line || say({ line: null }))
-      drawSoon()
-    },
-    onDoubleTap(place) {
-      undo.undo().catch(fail)
-      put(place)
-    },
-  })
+    }
+    show(points)
+    return {
+      move(place) {
+        const [x, y] = points.slice(-2)
+        if (Math.hypot(place[0] - x, place[1] - y) < STEP) return
+        points.push(...place)
+        show(points)
+      },
+      cancel: () => show(null),
+      end(taps) {
+        if (taps === 2) {
+          show(null)
+          // The first tap has drawn a dot.
+          undo.undo().catch(fail)
+          return put(start)
+        }
+        line = null
+        // Others see the unfinished stroke until they have the real one.
+        act(['draw', [points, me.hue]]).then(() => line || say({ line: null }))
+        drawSoon()
+      },
+    }
+  }
+  followPointers(view, (place, { dataset }) =>
+    dataset.note ? notes.beginDrag(dataset.note, place) : beginStroke(place),
+  )
   $('add-note').onclick = () => put()
   acceptPhotos(files, (image, where) => put(where && view.place(where), image))
 

@@ -59,29 +59,44 @@ export const lacksRelay = () => {
 export const broughtTo = (room) =>
   JSON.parse(sessionStorage.getItem(`conflux-demo-brought:${room}`) ?? 'null') ?? undefined
 
-/** Under this key, the browser stores the room in which a board of its tabs was last shared. */
+/** Under this key, the browser stores the room that has a copy of this board of its tabs. */
 export const sharedKey = (/** @type {string} */ board) => `conflux-demo-shared:${board}`
+/** All rooms that this browser has made. */
+const ROOMS = 'conflux-demo-rooms'
+
+/** @returns {string[]} */
+const madeRooms = () => JSON.parse(localStorage.getItem(ROOMS) ?? '[]')
+
+/** @type {(room: string | null, text: string) => HTMLElement} */
+const linkTo = (room, text) => make('a', { href: `#room=${room}` }, text)
 
 /**
  * Share copies the tabs' board into a new room. From then on, every tab links to that room.
  * @type {(app: App, board: string) => void}
  */
 export const offerSharing = ({ node }, board) => {
-  const showLink = () => {
+  const showLinks = () => {
     const room = localStorage.getItem(sharedKey(board))
-    const link = make('a', { href: `#room=${room}` }, 'Open the shared board')
+    const link = linkTo(room, 'Open the shared board')
     $('moved').replaceChildren('You shared a copy. What you do here stays in this browser. ', link)
     $('moved').hidden = !room
+    const links = madeRooms().map((room, i) => linkTo(room, `Board\u00a0${i + 1}`))
+    $('shared').replaceChildren('You have shared:', ...links.flatMap((link) => [' ', link]))
+    $('shared').hidden = links.length === 0
   }
-  addEventListener('storage', showLink)
-  showLink()
+  addEventListener('storage', showLinks)
+  showLinks()
+  if (isLocal) $('share').replaceChildren('Share', make('span', { className: 'long' }, ' by link'))
 
   $('share').onclick = async () => {
     if (lacksRelay()) return
     const consequence =
-      'It begins as a copy of this board, without the guests and the work of the one that you shared before. That one keeps its link.'
+      'It begins as a copy of this board, without the guests and the work of the one that you shared before. This page keeps a link to each.'
     if (!$('moved').hidden && !(await ask('Share a new board?', consequence, 'Share'))) return
     await node.ready
+    // The page is about to be loaded again from that server.
+    const response = await fetch('parts.json', { cache: 'no-store' }).catch(() => undefined)
+    if (!response?.ok) return tell('The board cannot be shared now: its server is not responding.')
     const room = newRoom()
     try {
       sessionStorage.setItem(
@@ -94,6 +109,7 @@ export const offerSharing = ({ node }, board) => {
     sessionStorage.setItem(`conflux-demo-photos:${room}`, board)
     sessionStorage.setItem(`conflux-demo-invite:${room}`, 'yes')
     localStorage.setItem(sharedKey(board), room)
+    localStorage.setItem(ROOMS, JSON.stringify([...madeRooms(), room]))
     location.hash = `room=${room}`
   }
 }

@@ -69,14 +69,15 @@ export const showStatus = (node) => {
   const show = () => {
     const { connected, phase, pending, isolated, hasState, reason, handedBack } = node.status()
     const isRunning = phase === 'forming' || phase === 'member'
-    const isAway = isRunning && !connected && (phase === 'member' || reason !== null)
+    const isAway = isRunning && !connected && (phase === 'member' || isolated || reason !== null)
     $('loading').hidden = hasState || !isRunning
     $('loading').textContent = isAway ? 'The board cannot be loaded yet.' : 'Loading the board…'
     $('away').hidden = !isAway
-    const why = isolated ? 'This tab is disconnected.' : 'There is no connection.'
-    const waits = pending === 1 ? 'One change waits' : `${pending} changes wait`
-    $('away').textContent =
-      pending > 0 ? `${why} ${waits} here until it is back.` : `${why} You can keep working.`
+    const work = pending > 0 ? 'Your changes wait here until it is back.' : 'You can keep working.'
+    // Tabs share their storage, so the others may still get the changes of one that is cut off.
+    $('away').textContent = isolated
+      ? 'The devtools have cut this tab off.'
+      : `There is no connection. ${work}`
     if (handedBack !== refused) showRefused((refused = handedBack))
   }
   node.on('status', show)

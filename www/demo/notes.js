@@ -2,10 +2,12 @@
 import { bindText } from './conflux-wasm/text.js'
 import { $, make, tint } from './dom.js'
 import { arrange, boxOf } from './layout.js'
-import { fail } from './messages.js'
+import { fail, tell } from './messages.js'
 import { makePhoto } from './photos.js'
 
 /** @import { App, Held, Source } from './board.js' */
+/** @import { Box } from './layout.js' */
+/** @import { Gesture } from './pointers.js' */
 /** @import { Board, Note } from './shared.js' */
 /** @import { View } from './view.js' */
 /**
@@ -18,6 +20,8 @@ import { makePhoto } from './photos.js'
 
 /** A text gets the largest of these sizes at which it fits. At the smallest, it scrolls. */
 const FONT_SIZES = [20, 17, 14, 12]
+/** @type {Record<string, number[] | undefined>} */
+const ARROWS = { ArrowLeft: [-40, 0], ArrowRight: [40, 0], ArrowUp: [0, -40], ArrowDown: [0, 40] }
 
 /** @param {HTMLTextAreaElement} text */
 const fitText = (text) => {
@@ -45,28 +49,33 @@ export const createNotes = ({ undo, act, files, say }, view, redraw) => {
 
   /**
    * The others watch a drag through presence. Only the drop is an action.
-   * @type {(start: PointerEvent, handle: HTMLElement, note: Note) => void}
+   * @type {(id: string, start: number[]) => Gesture}
    */
-  const drag = (start, handle, { id, image }) => {
-    const [[startX, startY], box] = [view.place(start), boxes.get(id)]
-    if (!box || !start.isPrimary || start.button !== 0) return
-    start.stopPropagation()
-    handle.setPointerCapture(start.pointerId)
-    handle.onpointermove = (event) => {
-      if (event.pointerId !== start.pointerId) return
-      const [nowX, nowY] = view.place(event)
-      const { x, y } = boxOf({ image, x: box.x + nowX - startX, y: box.y + nowY - startY })
-      held = x === box.x && y === box.y ? null : { id, x, y }
-      say({ held })
+  const beginDrag = (id, [startX, startY]) => {
+    const box = /** @type {Box} */ (boxes.get(id))
+    /** @param {Held | null} next */
+    const hold = (next) => {
+      say({ held: (held = next) })
       redraw()
     }
-    handle.onpointerup = handle.onpointercancel = ({ pointerId }) => {
-      if (pointerId !== start.pointerId) return
-      handle.onpointermove = handle.onpointerup = handle.onpointercancel = null
-      if (held) act(['move', [id, held.x, held.y]]).then(() => say({ held }))
-      held = null
-      redraw()
+    return {
+      move: ([x, y]) => hold({ id, x: box.x + x - startX, y: box.y + y - startY }),
+      cancel: () => hold(null),
+      end() {
+        if (!held || (held.x === box.x && held.y === box.y)) return hold(null)
+        act(['move', [id, held.x, held.y]]).then(() => say({ held }))
+        held = null
+        redraw()
+      },
     }
+  }
+
+  /** @type {(id: string, event: KeyboardEvent) => void} */
+  const nudge = (id, event) => {
+    const [arrow, box] = [ARROWS[event.key], boxes.get(id)]
+    if (!arrow || !box) return
+    event.preventDefault()
+    act(['move', [id, box.x + arrow[0], box.y + arrow[1]]])
   }
 
   /** @type {(note: Note, source: Source) => Shown} */
@@ -78,6 +87,8 @@ export const createNotes = ({ undo, act, files, say }, view, redraw) => {
       ariaLabel: 'Text of the note',
       spellcheck: false,
       placeholder: photo ? 'Caption…' : 'Write…',
+      onkeydown: (/** @type {KeyboardEvent} */ { key }) =>
+        void (key === 'Escape' && handle.focus()),
       onfocus: () => view.reveal(boxes.get(id) ?? boxOf(note)),
     })
     const remove = make('button', {
@@ -86,8 +97,15 @@ export const createNotes = ({ undo, act, files, say }, view, redraw) => {
       ariaLabel: 'Remove the note',
       onclick: () => act(['remove', [id]]),
     })
-    const handle = make('div', { className: 'handle' }, remove, ...(photo?.elements ?? []))
-    handle.onpointerdown = (event) => void (event.target === remove || drag(event, handle, note))
+    const handle = make('div', {
+      className: 'handle',
+      tabIndex: 0,
+      role: 'group',
+      ariaLabel: 'Arrow keys move the note',
+      onkeydown: (/** @type {KeyboardEvent} */ event) => nudge(id, event),
+    })
+    handle.dataset.note = id
+    handle.append(remove, ...(photo?.elements ?? []))
     const element = make('div', { className: photo ? 'note photo' : 'note' }, handle, text)
     const unbind = bindText(text, {
       node: source,
@@ -98,16 +116,20 @@ export const createNotes = ({ undo, act, files, say }, view, redraw) => {
       onError: fail,
     })
     const release = () => {
-      if (held?.id === id) say({ held: (held = null) })
+      if (document.activeElement === text && made.fitted && !$('board').inert)
+        tell('The note that you were writing in was removed. The history still has it.')
       unbind()
       photo?.release()
       element.remove()
     }
     $('notes').append(tint(element, note.hue))
-    return { element, text, release }
+    /** @type {Shown} */
+    const made = { element, text, release }
+    return made
   }
 
   return {
+    beginDrag,
     /** @param {string} id */
     focus: (id) => shown.get(id)?.text.focus(),
 

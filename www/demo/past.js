@@ -60,11 +60,13 @@ export const offerHistory = ({ node, act }, show, isRoom) => {
   const turnTo = (next) => {
     past?.close()
     past = next
+    // The history ends here, so a restore keeps the later work, which its user has not seen.
+    const seen = node.getProvisionalState()
     const options = {
       nameOf: (/** @type {Entry} */ entry) => personOf(entry).name,
       colorOf: (/** @type {Entry} */ entry) => `oklch(0.65 0.16 ${personOf(entry).hue ?? 0})`,
       onRestore() {
-        act(...callsBetween(node.getProvisionalState(), next.getState()))
+        act(...callsBetween(seen, next.getState()))
         turnTo()
       },
     }
@@ -74,6 +76,7 @@ export const offerHistory = ({ node, act }, show, isRoom) => {
     show(next ?? node)
   }
 
+  addEventListener('keydown', ({ key }) => key === 'Escape' && past && turnTo())
   button.onclick = async () => {
     if (past) return turnTo()
     if (isRoom && !node.status().connected) return tell('The history needs a connection.')

@@ -41,15 +41,24 @@ const rowOf = ({ name, hue, lastIndex, commitIndex }, role, newest, isOwn) => {
     make('b', {}, name, isOwn ? make('small', {}, ' (you)') : ''),
     make('em', {}, role),
     make('span', { className: 'cells', ariaHidden: 'true' }, ...cells),
-    make('small', { className: 'entries' }, lastIndex === 1 ? '1 entry' : `${lastIndex} entries`),
+    make(
+      'small',
+      { className: 'entries' },
+      ['no log yet', '1 entry'][lastIndex] ?? `${lastIndex} entries`,
+    ),
   )
   row.dataset.role = role
   return tint(row, hue)
 }
 
-/** @param {string} text */
-const log = (text) => {
-  $('events').append(make('li', {}, text))
+/**
+ * Adds an event. It replaces the last one if that differs only in its end.
+ * @type {(text: string, end?: string) => void}
+ */
+const log = (text, end = '') => {
+  const previous = $('events').lastElementChild
+  if (previous?.textContent?.startsWith(text)) previous.remove()
+  $('events').append(make('li', {}, text + end))
   if ($('events').children.length > EVENTS) $('events').firstElementChild?.remove()
 }
 
@@ -70,8 +79,10 @@ export const showTabs = (node, board) => {
     const term = Math.max(...all.map(({ term }) => term))
     const newest = Math.max(...all.map(({ lastIndex }) => lastIndex))
     leader = all.find((tab) => tab.leads && tab.term === term && tab.trouble !== 'crashed')
-    if (leader && term > announced) log(`${leader.name}’s tab was elected for term ${term}.`)
-    if (leader) announced = term
+    if (leader && !leader.trouble && term > announced) {
+      log(`${leader.name}’s tab was elected for term `, `${term}.`)
+      announced = term
+    }
     /** @param {Tab} tab */
     const roleOf = (tab) =>
       tab.trouble ?? (tab === leader ? 'leader' : tab.role === 'candidate' ? tab.role : 'follower')
@@ -79,6 +90,18 @@ export const showTabs = (node, board) => {
     $('tabs').replaceChildren(...all.map((tab) => rowOf(tab, roleOf(tab), newest, tab.key === key)))
     $('open').classList.toggle('primary', all.length < 2)
     button.disabled = !leader
+  }
+
+  /** @param {Tab} tab */
+  const update = (tab) => {
+    const trouble = tab.trouble !== tabs.get(tab.key)?.trouble && tab.trouble
+    if (trouble === 'crashed') {
+      log(`${tab.name}’s tab crashed.`)
+      tell(`${tab.name}’s tab has crashed. Keep drawing: another tab takes over.`)
+    } else if (trouble)
+      log(`${tab.name}’s tab is ${trouble}. The others notice at the next change.`)
+    tabs.set(tab.key, tab)
+    draw()
   }
 
   const report = () => {
@@ -90,9 +113,8 @@ export const showTabs = (node, board) => {
     const trouble = Object.entries(troubles).find(([, applies]) => applies)?.[0]
     const tab = { ...me, key, role, term, lastIndex, commitIndex, leads, trouble }
     if (JSON.stringify(tab) === JSON.stringify(tabs.get(key))) return
-    tabs.set(key, tab)
     channel.postMessage(tab)
-    draw()
+    update(tab)
   }
 
   /** @param {string} gone */
@@ -108,12 +130,7 @@ export const showTabs = (node, board) => {
       channel.postMessage(tabs.get(key))
       navigator.locks.request(tab.key, () => forget(tab.key))
     }
-    if (tab.trouble === 'crashed' && tabs.get(tab.key)?.trouble !== 'crashed') {
-      log(`${tab.name}’s tab crashed.`)
-      tell(`${tab.name}’s tab has crashed. Keep drawing: the others elect a new leader.`)
-    }
-    tabs.set(tab.key, tab)
-    draw()
+    update(tab)
   }
 
   const crashNow = () => {
@@ -121,8 +138,12 @@ export const showTabs = (node, board) => {
     report()
     crash()
   }
-  button.onclick = () =>
-    leader?.key === key ? crashNow() : channel.postMessage({ victim: leader?.key })
+  button.onclick = () => {
+    const alive = [...tabs.values()].filter(({ trouble }) => trouble !== 'crashed')
+    if (alive.length < 2) tell('Open a second tab first, so that one can take over.')
+    else if (leader?.key === key) crashNow()
+    else channel.postMessage({ victim: leader?.key })
+  }
 
   navigator.locks.request(key, () => {
     channel.onmessage = ({ data }) => (data.key ? receive(data) : data.victim === key && crashNow())

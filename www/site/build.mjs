@@ -57,10 +57,10 @@ const home = async () => {
 const demo = async () => {
   const outdir = path.join(site, 'demo')
   copy(source('../demo'), outdir, ['board.css', 'crashed.html', 'icon.svg', 'style.css'])
-  const scripts = readdirSync(source('../demo')).filter((name) => name.endsWith('.js'))
-  copy(source('../demo'), path.join(outdir, 'source'), scripts)
+  for (const name of readdirSync(source('../demo')).filter((name) => name.endsWith('.js')))
+    cpSync(source(`../demo/${name}`), path.join(outdir, 'source', `${name}.txt`))
   const code = readFileSync(source('../demo/code.html'), 'utf8')
-  writeFileSync(path.join(outdir, 'code.html'), code.replace('data-folder="', '$&source/'))
+  writeFileSync(path.join(outdir, 'code.html'), code.replace('NAME.js', 'source/$&.txt'))
   copy(conflux, outdir, RUNTIME)
   const { metafile } = await esbuild.build({
     ...options,
