@@ -152,3 +152,20 @@ fn a_room_needs_its_relay_and_a_judge() {
     lab.click(Click::Kill(RELAY));
     assert_says(&lab, "The relay is down", "nothing is committed");
 }
+
+#[test]
+fn the_partitions_of_a_random_run_are_among_its_events() {
+    let mut partitioned = 0;
+    for seed in 1..=10 {
+        let link: Link = format!("seed={seed}").parse().expect("a link");
+        let (mut lab, _) = link.open().expect("a run");
+        while lab.now() < SETTLE && lab.step() {
+            if !lab.see().view.cuts.is_empty() {
+                assert!(has_line(&lab, "cannot reach"), "seed {seed}");
+                partitioned += 1;
+                break;
+            }
+        }
+    }
+    assert!(partitioned > 0);
+}

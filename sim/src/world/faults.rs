@@ -151,7 +151,7 @@ impl World {
     pub(super) fn partition(&mut self, leader: Option<usize>) {
         let all = (1u8 << (self.processes.len() - 1) << 1).wrapping_sub(1);
         let half = self.rng.next_u32() as u8 & all;
-        self.cut = [0; MAX_PROCESSES];
+        let before = std::mem::take(&mut self.cut);
         match self.rng.random_range(0..6) {
             0 | 1 => {}
             2 => self.cut_between(half, all & !half),
@@ -182,6 +182,23 @@ impl World {
             }
         }
         note!(self, "cuts: {:?}", &self.cut[..self.processes.len()]);
+        self.tell_cuts(before);
+    }
+
+    /// Reports each process whose links have changed.
+    pub(super) fn tell_cuts(&mut self, before: [u8; MAX_PROCESSES]) {
+        let (count, cut) = (self.processes.len(), self.cut);
+        for process in (0..count).filter(|process| cut[*process] != before[*process]) {
+            self.tell(process, |world| {
+                let others = (0..count).filter(|other| cut[process] & (1 << other) != 0);
+                let names: Vec<_> = others.map(|other| world.label(other)).collect();
+                if names.is_empty() {
+                    "can reach all nodes again".into()
+                } else {
+                    format!("cannot reach {}", names.join(", "))
+                }
+            });
+        }
     }
 
     pub(super) fn cut_between(&mut self, one: u8, other: u8) {

@@ -7,7 +7,8 @@ impl World {
     pub(super) fn heal(&mut self) -> Check {
         note!(self, "the faults stop");
         self.healed = Some(self.now);
-        self.cut = [0; MAX_PROCESSES];
+        let before = std::mem::take(&mut self.cut);
+        self.tell_cuts(before);
         self.links.iter_mut().for_each(Link::heal);
         // In some runs, all processes die at once, as in a power failure, and start again together.
         let blackout = self.conditions.faults.has(Fault::Crash) && self.rng.random_ratio(1, 4);
