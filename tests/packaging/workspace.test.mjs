@@ -174,6 +174,25 @@ it('History: two restores at once give the version once, and Back closes it', as
   await screenshots(bob, 'workspace-history-offline')
 })
 
+it('History: a restore keeps what another user types during its round trip', async (t) => {
+  const pages = await twoUsers(t)
+  const [ann, bob] = pages
+  await addDocument(pages, 'Versions', 'Good text.')
+  await write(bob, TEXT, '!')
+  await expectLines(pages, TEXT, ['Good text.!'])
+  await status(bob, 'Saved')
+  await ann.click('#versions')
+  await ann.locator('#timeline li button').nth(1).click()
+  await waitFor(ann, '#past p', { text: 'Good text.' })
+  ann.link.set({ rtt: 3000 })
+  await ann.click('.now button')
+  await write(bob, CODE, 'mine')
+  await waitFor(ann, 'dialog[open]', { isGone: true })
+  await status(ann, 'Saved')
+  await expectLines(pages, TEXT, ['Good text.'])
+  await expectLines(pages, CODE, ['mine'])
+})
+
 it('a deleted document says so, and hands back the text that was not saved', async (t) => {
   const pages = await twoUsers(t)
   const [ann, bob] = pages

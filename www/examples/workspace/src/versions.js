@@ -31,12 +31,15 @@ export const showVersions = async ({ room, provider, editor }) => {
       const [{ at, remove, insert }] = createEdit(code.toString(), text).steps
       code.applyDelta([{ retain: at }, { delete: remove.length }, { insert }])
     }
+    const restores = provider.doc.getArray('restores')
+    restores.push([true])
+    const count = restores.length
     restore()
     if (provider.wsconnected) {
-      // If two users restore at once, both insert the old text. A second pass removes one copy.
       provider.once('connection-close', () => isOpen() && dialog.close())
       await provider.node.settled()
-      if (isOpen()) restore()
+      // If two users restore at once, both insert the old text. A second pass removes one copy.
+      if (isOpen() && restores.length > count) restore()
     }
     if (isOpen()) dialog.close()
   }
