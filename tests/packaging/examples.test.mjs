@@ -101,7 +101,7 @@ describe('examples', () => {
     await old.evaluate((todos) => localStorage.setItem('persist:todos', JSON.stringify({ todos })), todos)
     const [one, two] = await Promise.all([1, 2].map(() => openPage(context, address)))
     await shows(two, 'from before')
-    await one.click('button:text("Water the plants")')
+    await one.dblclick('button:text("Water the plants")')
     await shows(two, '2 open')
     await shows(one, 'Added “Water the plants”')
     await two.waitForFunction(() => document.title === 'To do (2)')

@@ -14,7 +14,7 @@ export default function TodosPage() {
       <AddForm label="What needs doing?" onAdd={(text) => dispatch(add(text))} />
       <aside>
         {suggestions.map((text) => (
-          <button key={text} onClick={() => dispatch(add(text))}>
+          <button key={text} onClick={({ detail }) => detail < 2 && dispatch(add(text))}>
             {text}
           </button>
         ))}
