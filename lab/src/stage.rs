@@ -317,7 +317,7 @@ impl Stage {
             NodeView { adopted: true, role, .. } if role != "leader" => "adopted",
             NodeView { member: "none", .. } => "not a member",
             NodeView { member: "learner", .. } => "learner",
-            NodeView { quiesced: true, .. } => "quiesced",
+            NodeView { quiesced: true, .. } => "idle",
             NodeView { role, .. } => role,
         };
         let tab = if in_browser { " in-tab" } else { "" };

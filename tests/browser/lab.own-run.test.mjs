@@ -275,3 +275,34 @@ it('the logs scroll under the names, and stay where the visitor left them', asyn
   await page.click('#step')
   assert.equal(await scrolled(), 0)
 })
+
+describe('a scene that has paused', () => {
+  const goToCard = (page, words) =>
+    page.evaluate((words) => {
+      const line = document.getElementById('line')
+      line.value = lab.film.steps.find(({ text }) => text.includes(words)).at
+      line.dispatchEvent(new Event('input'))
+    }, words)
+  const entries = (page, kind) => page.locator(`#logs .entry${kind}:text-is("y=2")`).count()
+
+  it('shows the entry that its card speaks of', async (t) => {
+    const write = await open(t, 'scene=write')
+    await goToCard(write, 'not committed yet')
+    assert.deepEqual([await entries(write, ''), await entries(write, '.committed')], [1, 0])
+    const majority = await open(t, 'scene=lost-majority')
+    await goToCard(majority, 'the pending write is committed')
+    assert.equal(await entries(majority, '.committed'), 3)
+    const figure = await open(t, 'scene=figure-8')
+    await goToCard(figure, 'Is it committed?')
+    assert.deepEqual([await entries(figure, ''), await entries(figure, '.committed')], [3, 0])
+  })
+
+  it('continues with the Enter key, step after step', async (t) => {
+    const page = await open(t, 'scene=election')
+    await page.focus('#next button')
+    for (const step of [1, 2]) {
+      await page.keyboard.press('Enter')
+      await page.waitForFunction((step) => lab.step === step && !lab.playing, step)
+    }
+  })
+})

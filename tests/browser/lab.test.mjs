@@ -77,7 +77,7 @@ describe('the lab', () => {
     for (let step = 1; step <= 3; step++) {
       told.add(await text(page, '#text'))
       await page.click('#next button:has-text("Continue")')
-      await page.waitForSelector('#next button:enabled')
+      await page.waitForSelector('#next .primary:not(:has-text("Pause"))')
     }
     assert.equal(told.size, 3)
     await page.click('#next button:has-text("Next: ")')
@@ -214,7 +214,7 @@ describe('the lab', () => {
     await goTo(page, await page.evaluate(() => lab.film.end))
     assert.equal(await text(page, '#title'), 'Two nodes lead the same term.')
     await page.waitForSelector('#led li')
-    assert.match(await text(page, '#led'), /^Of 3 things that were done, this is enough:.*make this mistake in the code: Half of/)
+    assert.match(await text(page, '#led'), /^Of this run's 3 steps, these are enough:.*make this mistake in the code: Half of/)
     assert.equal(await page.locator('#led li').count(), 1)
     await page.click('#led button')
     assert.notEqual(await text(page, '#kicker'), 'This must never happen', 'it begins a little before')

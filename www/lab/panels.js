@@ -112,7 +112,7 @@ const processPanel = (at, { nodes, cuts }, answer) => {
         button('Cut off', `P${1 << at}`),
         button('Time out now', `T${at}`, { title: 'Its clock jumps ahead, so that its election timeout expires' }),
         it.clock === 1000 ? button('Slow its clock', `U${at}.500`) : button('Fix its clock', `U${at}.1000`),
-        button('Fail its next write', `X${at}`, { 'aria-pressed': String(it.disk_fails) }),
+        button('Crash in its next disk write', `X${at}`, { 'aria-pressed': String(it.disk_fails) }),
       ]
     : [button('Restart', `S${at}`, primary)]
   const membership = {

@@ -59,13 +59,13 @@ const scripted = ({ run, scene, film, step, playing }, catalog) => {
   const number = scene ? scenes.indexOf(scene) + 1 : 0
   const which = number <= tour ? `Tour ${number} of ${tour}` : `Scene ${number} of ${scenes.length}`
   const isOver = run.now() >= film.end && step === film.steps.length - 1
-  const play = { 'data-do': 'play', ...primary, disabled: playing }
+  const play = { 'data-do': 'play', ...primary }
   return {
     kicker: scene ? `${which} · ${step + 1}/${film.steps.length}` : 'A run of the simulator',
     title: scene?.title ?? 'Anything may happen',
     text: film.steps[step].text,
     detail: '',
-    buttons: isOver ? atTheEnd(scene, catalog) : [button(playing ? 'Watch …' : 'Continue', play)],
+    buttons: isOver ? atTheEnd(scene, catalog) : [button(playing ? 'Pause' : 'Continue', play)],
   }
 }
 
@@ -83,7 +83,7 @@ const neededSteps = ({ clicks, of, link }) => {
   const all = clicks.length === of
   const enough = all
     ? 'All of these steps are needed:'
-    : `Of ${of} things that were done, this is enough:`
+    : `Of this run's ${of} steps, these are enough:`
   const items = clicks.map(({ at, text }) => make('li', {}, make('span', {}, seconds(at)), text))
   return [
     make('p', { className: 'hint' }, enough),

@@ -101,7 +101,8 @@ impl Director {
         Film { scene, clicks, steps: self.steps, end, failed: self.failed }
     }
 
-    /// Says something about what happens from now on.
+    /// Says something about what happens from now on. The page pauses here, so whatever the text
+    /// calls a fact must be true already.
     pub(super) fn say(&mut self, text: impl Into<String>) {
         self.steps.push(Step { at: self.lab.now(), text: text.into() });
     }

@@ -52,7 +52,7 @@ pub(super) fn outlive(d: &mut Director) {
     });
     let host = d.lab.place(leader).unwrap_or(0);
     d.say(format!(
-        "Tab {} now runs two nodes, so no member is missing, and there is a leader again. Then the \
+        "Tab {} now runs two nodes, so no member is missing. Next, a leader is elected, and the \
          cluster shrinks: {} is removed, and its data is deleted.",
         host + 1,
         d.name(leader),

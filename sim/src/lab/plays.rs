@@ -45,17 +45,20 @@ pub(super) fn write(d: &mut Director) {
     let follower = d.other(&[leader]);
     d.wait(40);
     d.say(format!(
-        "{} is the leader. A client writes a value at another node, {}. That node decides nothing: \
-         it forwards the request to the leader.",
+        "{} is the leader. A client writes y at another node, {}. That node decides nothing: it \
+         forwards the request to the leader. As this is its first request, the leader first logs \
+         a “session” for it, which detects retries.",
         d.name(leader),
         d.name(follower)
     ));
     let op = d.request(Click::Write(follower, 1));
-    d.until("the leader has it in its log", |lab| lab.log_end(leader) > lab.commit(leader));
-    d.say(
-        "The leader appends an entry to its log and sends it to all followers. Look at the logs: \
-         the entry is only outlined, because it is not committed yet.",
-    );
+    let entry = format!("y={op}");
+    d.until("the leader has it in its log", |lab| lab.count_entries(leader, &entry) == 1);
+    d.claim("it is not committed", d.lab.register(leader, 1) != op);
+    d.say(format!(
+        "The leader has appended {entry} to its log, and sends it to all followers. Look at the \
+         logs: the entry is only outlined, because it is not committed yet.",
+    ));
     d.until("the leader commits it", move |lab| lab.register(leader, 1) == op);
     d.say(
         "A majority has stored it. Now the entry is committed: whatever happens, it cannot be \
@@ -100,7 +103,7 @@ pub(super) fn lost_majority(d: &mut Director) {
     d.wait(30);
     let dead: Vec<_> = d.without(&[leader]).into_iter().take(3).collect();
     d.say(format!(
-        "Three of the five nodes crash at once. {} is still the leader, with one follower.",
+        "{} is the leader. Next, three of the five nodes crash, which leaves it one follower.",
         d.name(leader)
     ));
     d.wait(30);
@@ -122,11 +125,11 @@ pub(super) fn lost_majority(d: &mut Director) {
     d.click(Click::Restart(dead[0]));
     let three = d.without(&dead[1..]);
     d.leader_of(&three);
+    d.until("the write is committed", move |lab| lab.all_have(&three, 1, op));
     d.say(
         "There is a leader again, and the pending write is committed. Only now does the client get \
          its response.",
     );
-    d.until("the write is committed", move |lab| lab.all_have(&three, 1, op));
     d.wait(100);
 }
 
@@ -147,8 +150,8 @@ fn two_leaders(d: &mut Director, begin: &str) -> (usize, usize) {
     let rest = d.without(&[old]);
     let new = d.leader_of(&rest);
     d.say(format!(
-        "The others have elected {}. Now two nodes consider themselves the leader. A client writes \
-         a new x at {0}, and a majority stores it.",
+        "The others have elected {}. Now two nodes consider themselves the leader. Next, a client \
+         writes a new x at {0}, and a majority stores it.",
         d.name(new),
     ));
     let op = d.request(Click::Write(new, 0));
@@ -278,8 +281,8 @@ pub(super) fn overwrite(d: &mut Director) {
     let rest = d.without(&[old, friend]);
     let new = d.leader_of(&rest);
     d.say(format!(
-        "The other side has a majority and elects {}. A write there is committed. The logs now \
-         have entries from different terms at the same indexes.",
+        "The other side has a majority and elects {}. Next, a write there is committed. The \
+         logs then have entries from different terms at the same indexes.",
         d.name(new),
     ));
     let op = d.request(Click::Write(new, 2));
@@ -299,7 +302,7 @@ pub(super) fn overwrite(d: &mut Director) {
     d.until("all logs are equal", move |lab| lab.all_have(&FIVE, 2, op));
     d.say(
         "Those two writes were never acknowledged. Their client is still waiting, so it retries \
-         with the new leader, and now they are committed.",
+         with the new leader, which will commit them after all.",
     );
     d.until("they are committed after all", |lab| {
         lab.register(old, 1) != 0
@@ -513,8 +516,8 @@ pub(super) fn exactly_once(d: &mut Director) {
     d.until("the leader has it", move |lab| lab.log_end(leader) > lab.commit(leader));
     d.click(Click::Cut(leader, client));
     d.say(format!(
-        "Now the link between the two fails. The others receive the entry, so a majority has it, \
-         and it is committed. But {} is not notified.",
+        "Now the link between the two fails. The others will receive the entry, which commits it, \
+         but {} will not be notified.",
         d.name(client)
     ));
     d.until("it is committed", move |lab| lab.register(leader, 1) == op);

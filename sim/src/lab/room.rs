@@ -52,8 +52,8 @@ pub(super) fn judge_dies(d: &mut Director) {
     d.wait(100);
     d.claim("once", d.lab.count_entries(RELAY, &entry) == 1);
     d.say(
-        "The others leave, too. The room is empty, and that is fine: its data does not depend on \
-         any device staying online.",
+        "Next, the others leave, too. An empty room is fine: its data does not depend on any device \
+         staying online.",
     );
     d.click(Click::Close(1));
     d.click(Click::Close(2));

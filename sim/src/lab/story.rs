@@ -131,6 +131,9 @@ fn new_role(before: &Glance, now: &Glance, is_voter: &dyn Fn() -> bool) -> Optio
                 "steps down: it is no longer a voter".into()
             }
         }
+        Role::Raft(RoleName::Follower) if before.role == Role::Raft(RoleName::PreCandidate) => {
+            format!("stops asking for votes, and stays a follower in term {term}")
+        }
         Role::Raft(RoleName::Follower) => format!("is a follower again, in term {term}"),
         Role::Judge => "becomes the judge: it runs the methods".into(),
         Role::Guest => "is no longer the judge".into(),

@@ -32,8 +32,14 @@ impl Lab {
             Kind::Cluster | Kind::Browser => cluster::describe(&view, self.glances().collect()),
         };
         if let Some(bug) = known_mistakes().iter().find(|bug| bug.number == self.mistake()) {
-            let warning = "Nothing has broken yet, but the rules below may not hold.".into();
+            let warning =
+                "No invariant is violated yet. The text below describes correct code.".into();
             paragraphs.insert(0, vec![format!("Injected bug: {}", bug.text), warning]);
+        }
+        if view.kind != Kind::Cluster && view.nodes.iter().any(|node| node.up && node.frozen) {
+            let hint = "A frozen page is replaced only after seconds of silence. To skip a wait, \
+                        press “One event forward”, beside Play.";
+            paragraphs.push(vec![hint.into()]);
         }
         paragraphs.retain(|sentences| !sentences.is_empty());
         let paragraphs: Vec<_> = paragraphs.iter().map(|sentences| sentences.join(" ")).collect();
