@@ -22,7 +22,11 @@ after(() => browser.close())
 /** A TCP proxy that delays each direction by 100 ms, and refuses connections while `isDown`. */
 const slowLink = async (t, port) => {
   const sockets = new Set()
-  const link = { isDown: false, cut: () => sockets.forEach((socket) => socket.destroy()) }
+  const link = {
+    isDown: false,
+    delay: 100,
+    cut: () => sockets.forEach((socket) => socket.destroy()),
+  }
   const server = createServer((page) => {
     if (link.isDown) return page.destroy()
     const relay = connect(port, '127.0.0.1')
@@ -31,8 +35,8 @@ const slowLink = async (t, port) => {
       [relay, page],
     ]) {
       sockets.add(from.setNoDelay())
-      from.on('data', (data) => setTimeout(() => to.write(data), 100))
-      from.on('close', () => setTimeout(() => to.destroy(), 100))
+      from.on('data', (data) => setTimeout(() => to.write(data), link.delay))
+      from.on('close', () => setTimeout(() => to.destroy(), link.delay))
       from.on('error', () => {})
     }
   })

@@ -41,12 +41,14 @@ const notice = (page, text) => waitFor(page, '[role=status]', { text })
 const twoUsers = async (t) => {
   const port = await freePort()
   await serve(t, port)
-  const open = async (options) => {
+  const open = async (name, options) => {
     const page = await openDevice(t, port, (link) => throughLink(t, port, link), options)
     await status(page, 'Saved')
+    // Two random names can be equal, and the history would list them as one person.
+    await page.fill('#name', name)
     return page
   }
-  return [await open(), await open(PHONE)]
+  return [await open('Ann'), await open('Bob', PHONE)]
 }
 const goOffline = async (page) => {
   page.link.isDown = true
@@ -177,14 +179,14 @@ it('History: two restores at once give the version once, and Back closes it', as
 it('History: a restore keeps what another user types during its round trip', async (t) => {
   const pages = await twoUsers(t)
   const [ann, bob] = pages
-  await addDocument(pages, 'Versions', 'Good text.')
+  await addDocument(pages, 'Round trip', 'Good text.')
   await write(bob, TEXT, '!')
   await expectLines(pages, TEXT, ['Good text.!'])
   await status(bob, 'Saved')
   await ann.click('#versions')
   await ann.locator('#timeline li button').nth(1).click()
   await waitFor(ann, '#past p', { text: 'Good text.' })
-  ann.link.set({ rtt: 3000 })
+  ann.link.delay = 1500
   await ann.click('.now button')
   await write(bob, CODE, 'mine')
   await waitFor(ann, 'dialog[open]', { isGone: true })

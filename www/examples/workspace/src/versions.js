@@ -29,12 +29,13 @@ export const showVersions = async ({ room, provider, editor }) => {
     const restore = () => {
       editor.commands.setContent(content)
       const [{ at, remove, insert }] = createEdit(code.toString(), text).steps
-      code.applyDelta([{ retain: at }, { delete: remove.length }, { insert }])
+      code.delete(at, remove.length)
+      code.insert(at, insert)
     }
+    restore()
     const restores = provider.doc.getArray('restores')
     restores.push([true])
     const count = restores.length
-    restore()
     if (provider.wsconnected) {
       provider.once('connection-close', () => isOpen() && dialog.close())
       await provider.node.settled()
