@@ -153,6 +153,14 @@ for (const [name, device] of Object.entries({ upright: UPRIGHT, sideways: SIDEWA
   })
 }
 
+it('opens on a phone where something is', async (t) => {
+  const [ann] = await demo.room(t, DESKTOP)
+  await addNote(ann, 'In the corner')
+  await allRead([ann], ['In the corner'])
+  const phone = await demo.open(await demo.device(t, UPRIGHT), new URL(ann.url()).hash)
+  await phone.waitForFunction("document.querySelector('.note')?.getBoundingClientRect().x >= 0")
+})
+
 it('gives a stroke to one finger, and moves the board with two', async (t) => {
   const [phone, other] = await demo.room(t, UPRIGHT, DESKTOP)
   const touch = await fingersOn(phone)

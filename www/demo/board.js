@@ -127,6 +127,14 @@ export const showBoard = (app) => {
     draw()
   }
   new ResizeObserver(resize).observe($('frame'))
+  // A phone shows only a part of the board, which must not look empty to a guest.
+  node.ready.then(() => {
+    const board = node.getProvisionalState()
+    const [x, y] = values(board.strokes).at(-1)?.points ?? []
+    const stroke = x === undefined ? undefined : { x: x - 100, y: y - 100, width: 200, height: 200 }
+    const newest = [...arrange(board.notes).values()].at(-1) ?? stroke
+    if (newest && !line) view.reveal(newest)
+  }, fail)
   dark.onchange = resize
   node.on('provisional', drawSoon)
   node.on('presence', drawSoon)
