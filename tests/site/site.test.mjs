@@ -36,7 +36,8 @@ for (const [size, options] of [
     await one.waitForSelector('#note:has-text("needs a relay")')
     assert.equal(await overflows(one), false)
     await shot(one, `demo-${size}`)
-    if (size === 'phone') await one.click('#more')
+    // Firefox's driver gives a phone a mouse, for which the links are always shown.
+    if (await one.evaluate("matchMedia('(pointer: coarse)').matches")) await one.click('#more')
     const [code] = await Promise.all([
       context.waitForEvent('page'),
       one.click('[href="code.html"]'),
