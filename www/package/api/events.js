@@ -46,9 +46,10 @@ export const notifySubscribers = (context) => {
  */
 export const handBack = ({ machine, handedBack }, { name, args, error }, series) => {
   if (machine.hooks.plain) return
-  series?.handedBack?.dismiss()
-  const entry = handedBack.add(withApplied(error), { method: name, args })
-  if (series) series.handedBack = entry
+  // After a logout, the list no longer has it, and it stays for its author.
+  if (series) handedBack.entries.find(({ id }) => id === series.handedBack)?.dismiss()
+  const id = handedBack.add(withApplied(error), { method: name, args })
+  if (series) series.handedBack = id
 }
 
 /**

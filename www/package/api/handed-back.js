@@ -46,29 +46,29 @@ export class HandedBackList {
   /**
    * @param {Error & { code?: string, applied?: unknown }} error
    * @param {Pick<HandedBack, 'dropped' | 'unconfirmed' | 'method' | 'args'>} work
+   * @returns {string | undefined} The id of the new entry.
    */
   add(error, work) {
     if (this.#isCleared || this.ignored.has(error)) return undefined
     const { code, message, applied } = error
     // Times order the entries, also within one millisecond.
     const time = (this.#lastTime = Math.max(Date.now(), this.#lastTime + 1))
-    const id = `${time}-${drawSecret()}`
-    const entry = this.#withDismiss(Object({ id, time, code, message, applied, ...work }))
+    const entry = Object({ id: `${time}-${drawSecret()}`, time, code, message, applied, ...work })
     const [prefix, user] = [this.#prefix, this.#context.journals?.user]
     // While nobody is logged in, only work from before that has a known author.
     const hasAuthor = user?.isAway ? code !== 'UNAUTHORIZED' && user.owns(user.stamp) : true
     const mayStore = prefix && user && hasAuthor
     if (!mayStore || !storeEntry({ key: prefix + entry.id, stamp: user.stamp, entry }))
-      this.inMemory = [...this.inMemory, entry].slice(-MAX_ENTRIES)
+      this.inMemory = [...this.inMemory, this.#withDismiss(entry)].slice(-MAX_ENTRIES)
     // Thousands of performs can fail at once, and reading the list for each would be slow.
-    if (this.#isAnnouncing) return entry
+    if (this.#isAnnouncing) return entry.id
     this.#isAnnouncing = true
     this.#announce()
     queueMicrotask(() => {
       this.#isAnnouncing = false
       this.#announce()
     })
-    return entry
+    return entry.id
   }
 
   /** @param {HandedBack} entry */

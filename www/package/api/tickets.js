@@ -1,7 +1,7 @@
 // Performs and reads that wait for their outcome. The core knows each by its ticket, a number.
 import { INTERRUPTIONS, asUnsent, call, withApplied } from '../common/errors.js'
 
-/** @import { ConfluxError, HandedBack } from '../types/index.js' */
+/** @import { ConfluxError } from '../types/index.js' */
 
 /**
  * The performs of one method and `latest` key. `key` is their number in the core (a ticket, to be
@@ -10,7 +10,7 @@ import { INTERRUPTIONS, asUnsent, call, withApplied } from '../common/errors.js'
  *   key: number,
  *   error?: Error & { code?: string } | null,
  *   isNearLimit?: boolean,
- *   handedBack?: HandedBack,
+ *   handedBack?: string,
  * }} Series
  */
 /**
