@@ -17,6 +17,7 @@ const FILES = [
   'tests/node/vue-internals.test.mjs',
   'tests/node/document-stores.test.mjs',
   'tests/node/pinia.test.mjs',
+  'tests/node/pinia-cost.test.mjs',
   'tests/node/jotai.test.mjs',
 ]
 

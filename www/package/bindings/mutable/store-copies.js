@@ -25,6 +25,12 @@ const contentsOf = (value) => {
 /** @type {(a: object, b: object) => boolean} */
 export const isShallowEqual = (a, b) => isSameList(contentsOf(a), contentsOf(b))
 
+/** Stands for an object that contains itself. The document would freeze the store's own. */
+const cycle = () => {
+  const value = { self: {} }
+  return (value.self = value)
+}
+
 export class StoreCopies {
   #toRaw
   /** @type {WeakMap<object, any>} */ #dataOf = new WeakMap()
@@ -60,8 +66,16 @@ export class StoreCopies {
   /** @type {(value: any, above?: unknown[]) => any} */
   toData(value, above = []) {
     // The engine reports a cycle, and data that is too deep.
-    if (!isMutable(value) || above.includes(value) || above.length > MAX_DEPTH) return value
-    const path = [...above, value]
+    if (!isMutable(value) || above.length > MAX_DEPTH) return value
+    if (above.includes(value)) return cycle()
+    return this.copy(value, [...above, value])
+  }
+
+  /**
+   * `path` ends with the value.
+   * @type {(value: any, path: unknown[]) => any}
+   */
+  copy(value, path) {
     const copy = copyWith(value, (part) => this.toData(part, path))
     const last = this.lastData(value)
     const data = last && isShallowEqual(last, copy) ? last : copy
