@@ -22,8 +22,14 @@
 //! Beside them are [`connection`], the life of a connection to a relay, [`sorted`], maps and sets for all modules, [`encode`], values as bytes, and [`mistakes`], known mistakes that
 //! tests can switch on in these modules.
 //!
+//! Without the default feature `clusters`, a host runs only in a room. The modules stay, but nothing
+//! reaches the code for Raft's elections and replication, so a program does not contain it.
+//!
 //! All modules except `js` and `host::web` are pure: time and seed come in as arguments, effects go
 //! out as values. `tests/core/purity.rs` checks that.
+
+// The default build reports what no build uses.
+#![cfg_attr(not(feature = "clusters"), allow(dead_code, unused_variables))]
 
 pub mod broadcast;
 pub mod client;

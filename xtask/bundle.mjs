@@ -14,7 +14,7 @@ const TIMERS = 'requestAnimationFrame, setInterval, setTimeout'
 /** What conflux.js exports for them, by source file. */
 const SHARED = {
   './conflux.js': 'default, initSync, CoreNode',
-  './download-core.js': 'downloadCore',
+  './download-core.js': 'downloadCore, downloadRoomCore',
   './shell.js': 'createConflux',
   './platform.js': 'browser',
   './args.js': 'decodeArgs, encodeArgs, keepUndefined, withNulls',

@@ -7,8 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { buildSync } from 'esbuild'
 import { NODE_MODULES, bundle } from './bundle.mjs'
 import { flatten } from './flatten.mjs'
-import { minifyLinkNames } from './link-names.mjs'
-import { orderFunctions } from './order-functions.mjs'
+import { linkCore } from './link-core.mjs'
 import { npmPack } from './npm.mjs'
 import { links } from './project.mjs'
 
@@ -18,20 +17,7 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 const inside = (name) => path.join(folder, name)
 
 flatten(folder)
-orderFunctions(inside('conflux_bg.wasm'))
-const linked = minifyLinkNames(
-  readFileSync(inside('conflux_bg.wasm')),
-  readFileSync(inside('conflux.js'), 'utf8'),
-)
-writeFileSync(inside('conflux_bg.wasm'), linked.wasm)
-// inline.js can start the module while browser.js is still downloading it. A second instance would
-// take the memory away from the running nodes.
-const script = linked.script.replace(
-  /function __wbg_finalize_init\(.*\{/,
-  '$& if (wasm) return wasm;',
-)
-if (script === linked.script) throw new Error("wasm-bindgen's output has changed: update pack.mjs")
-writeFileSync(inside('conflux.js'), script)
+linkCore(folder)
 // `require` gets these as one file each, because Jest's cannot load modules.
 for (const name of [
   'shell',

@@ -22,22 +22,23 @@ const documentPage = (entry) => `export { createShared } from './shared.js'
   export { useDocument, useShared, useStatus } from './${entry}.js'`
 
 /**
- * The limits, in bytes after minifying and gzip -9. `code` is what an app imports. The row without
- * it measures `downloads`.
- * @type {{ name: string, limit: number, code?: string }[]}
+ * The limits, in bytes after minifying and gzip -9. `code` is what an app imports. The other rows
+ * have `files`, which include a WebAssembly module.
+ * @type {{ name: string, limit: number, code?: string, files?: (folder: string) => Uint8Array[] }[]}
  */
 const LIMITS = [
-  { name: 'the main entry with its .wasm', limit: 239_500 },
+  { name: 'the main entry with its .wasm', limit: 239_500, files: (folder) => downloads(folder) },
+  { name: "a room's document in total", limit: 285_000, files: (folder) => roomDownloads(folder) },
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: a document before its first paint`,
-    limit: MUTABLE.includes(entry) ? 19_000 : FIRST_PAINT,
+    limit: MUTABLE.includes(entry) ? 19_250 : FIRST_PAINT,
     code: documentPage(entry),
   })),
   ...FRAMEWORKS.map((entry) => {
     const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
     return {
       name: `${entry}: the same with avatars and cursors`,
-      limit: MUTABLE.includes(entry) ? 23_250 : 18_250,
+      limit: MUTABLE.includes(entry) ? 23_500 : 18_250,
       code: `${documentPage(entry)}\nexport { ${people} } from './${entry}.js'`,
     }
   }),
@@ -48,7 +49,7 @@ const LIMITS = [
   })),
   {
     name: 'angular: a document with avatars and cursors',
-    limit: 19_100,
+    limit: 19_300,
     code: `export { avatars, createShared, cursors } from './shared.js'
       export { injectDocument, sharedSignal, sharedStatus } from './angular.js'`,
   },
@@ -84,6 +85,23 @@ export const downloads = (folder) => [
 ]
 
 /**
+ * What a room's document downloads until its first edit is saved, as chunks of a production build.
+ * @param {string} folder The package.
+ * @param {string} contents What the app imports.
+ */
+export const roomDownloads = (folder, contents = "export { createShared } from './shared.js'") => {
+  const { outputFiles } = buildSync({
+    stdin: { contents, resolveDir: folder },
+    packages: 'external',
+    external: ['./sharedfirstview.js', './sharedmigration.js'],
+    define: { 'process.env.NODE_ENV': '"production"' },
+    ...{ bundle: true, minify: true, splitting: true, format: 'esm', outdir: '/', write: false },
+  })
+  const scripts = outputFiles.map(({ contents }) => contents)
+  return [readFileSync(path.join(folder, 'conflux_room.wasm')), ...scripts]
+}
+
+/**
  * What `code` adds to an app's bundle, without what it imports on demand.
  * @param {string} folder The package.
  * @param {string} code
@@ -103,13 +121,15 @@ export const gzipped = (bytes) => gzipSync(bytes, { level: 9 }).length
  * @param {string} folder The package.
  * @param {object} options
  * @param {(line: string) => void} options.print
- * @param {boolean} options.wasm False leaves out the limit that only an optimized build can meet.
+ * @param {boolean} options.wasm False leaves out the limits that only an optimized build can meet.
  */
 export const checkSizes = (folder, { print, wasm }) => {
   const exceeded = []
-  for (const { name, limit, code } of LIMITS.filter(({ code }) => code || wasm)) {
-    const files = code ? [bundle(folder, code)] : downloads(folder)
-    const bytes = files.reduce((sum, file) => sum + gzipped(file), 0)
+  for (const { name, limit, code = '', files } of LIMITS.filter(({ code }) => code || wasm)) {
+    const bytes = (files?.(folder) ?? [bundle(folder, code)]).reduce(
+      (sum, file) => sum + gzipped(file),
+      0,
+    )
     print(`${String(bytes).padStart(8)} of ${String(limit).padStart(6)} bytes  ${name}`)
     if (bytes > limit) exceeded.push(name)
   }

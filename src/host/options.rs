@@ -67,8 +67,11 @@ pub fn parse(value: &Value) -> Result<Options, Failure> {
     // First, because the channel decides which other options are required.
     named_channel(options)?;
     let (settings, room) = match get(options, "kind") {
-        Value::Text(kind) if kind == "elastic" => elastic(options)?,
         Value::Text(kind) if kind == "room" => room(options)?,
+        _ if !cfg!(feature = "clusters") => {
+            return Err(Failure::new("UNSUPPORTED", "this WebAssembly module is only for rooms"));
+        }
+        Value::Text(kind) if kind == "elastic" => elastic(options)?,
         _ => fixed(options)?,
     };
     let optimistic = flag(options, "optimistic", false)?;

@@ -14,10 +14,12 @@ use crate::{elastic, formation, presence, room};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Message {
     /// Between nodes that form a fixed cluster.
+    #[cfg_attr(not(feature = "clusters"), serde(with = "crate::encode::absent"))]
     Formation(formation::Message),
     /// Between nodes of a cluster.
     Node(Packet),
     /// Between hosts of an elastic cluster.
+    #[cfg_attr(not(feature = "clusters"), serde(with = "crate::encode::absent"))]
     Elastic(elastic::Message),
     /// From the relay of a room.
     // The room service has its own encoder, so browsers need not download this one.

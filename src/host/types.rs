@@ -58,6 +58,15 @@ pub enum Kind {
     },
 }
 
+/// Begins code that a room never reaches. Without the feature `clusters`, the compiler leaves that
+/// code out, and [`super::options::parse`] refuses the options of a cluster.
+#[inline]
+pub(crate) fn only_in_clusters() {
+    if !cfg!(feature = "clusters") {
+        unreachable!("this build has only rooms");
+    }
+}
+
 /// One thing that happened to a host.
 #[derive(Debug)]
 pub enum Input<S> {

@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::*;
 use super::{CoreConnection, status};
 use crate::client::Perform;
 use crate::host::options::{self, Value};
-use crate::host::types::Input;
+use crate::host::types::{Input, only_in_clusters};
 use crate::host::web::{Channel, Hooks, Performing, WebHost, error, read_last_saved};
 use crate::store::Failure;
 
@@ -172,6 +172,7 @@ impl CoreNode {
     /// When a value did not come from the core: a bug of the shell.
     #[wasm_bindgen(js_name = mergeEntries)]
     pub fn merge_entries(&self, values: Vec<js_sys::Uint8Array>) -> Result<Vec<u8>, JsError> {
+        only_in_clusters();
         let values: Vec<_> = values.into_iter().map(|value| value.to_vec()).collect();
         Ok(crate::storage::merge(values.iter().map(Vec::as_slice))?)
     }

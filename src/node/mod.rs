@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 pub use self::types::{Durability, Event, Input, Output, Packet};
 use crate::client::Client;
 use crate::order::Order;
-use crate::raft::{self, Index, Keeps, NodeId, Outgoing, PersistSeq, Raft, Saved, Time};
+use crate::raft::{self, Index, NodeId, Outgoing, PersistSeq, Raft, Saved, Time};
 use crate::room::{Fitness, FromRelay, Guest, GuestId};
 use crate::store::{self, Failure, Return, Store};
 
@@ -24,6 +24,7 @@ use crate::store::{self, Failure, Return, Store};
 #[derive(Debug)]
 enum Below {
     /// In a cluster.
+    #[cfg(feature = "clusters")]
     Raft(Box<Raft>),
     /// In a room.
     Guest(Box<Guest>),
@@ -32,6 +33,7 @@ enum Below {
 impl Below {
     fn order(&self) -> &dyn Order {
         match self {
+            #[cfg(feature = "clusters")]
             Self::Raft(raft) => &**raft,
             Self::Guest(guest) => &**guest,
         }
@@ -97,6 +99,7 @@ impl<S: Clone + PartialEq> Node<S> {
     /// The node's Raft, once it has started.
     pub fn raft(&self) -> Option<&Raft> {
         match &self.below {
+            #[cfg(feature = "clusters")]
             Some(Below::Raft(raft)) => Some(raft),
             _ => None,
         }
@@ -142,7 +145,10 @@ impl<S: Clone + PartialEq> Node<S> {
         // The page may be gone before a timer fires.
         let hurry = matches!(input, Input::Visible(false) | Input::Close);
         match input {
+            #[cfg(feature = "clusters")]
             Input::Start { config, saved } => self.start(now, config, saved),
+            #[cfg(not(feature = "clusters"))]
+            Input::Start { .. } => unreachable!("this build has only guests"),
             Input::Join { id, saved } => self.join(id, saved),
             Input::Store => {
                 if let Some(guest) = self.guest() {
@@ -257,10 +263,11 @@ impl<S: Clone + PartialEq> Node<S> {
     pub fn rest_progress(&self) -> Option<u64> {
         let below = self.below.as_ref()?;
         let (write, commit) = self.snapshot_write;
-        let storing = match below {
-            // The others need the result of the check too, and may not elect another leader.
-            Below::Raft(raft) => (self.durable < write || raft.owes_commit(commit)).then_some(1),
-            Below::Guest(guest) => guest.uploaded_chunks(),
+        // The others need the result of the check too, and may not elect another leader.
+        let is_owed = self.raft().is_some_and(|it| self.durable < write || it.owes_commit(commit));
+        let storing = match &self.below {
+            Some(Below::Guest(guest)) => guest.uploaded_chunks(),
+            _ => is_owed.then_some(1),
         };
         // A follower commits what it was told once it has written that.
         let may_commit = below.order().leader().is_some() || self.durable < self.written;
@@ -303,13 +310,14 @@ impl<S: Clone + PartialEq> Node<S> {
         self.ask_relay(now, hurry, client, out);
     }
 
+    #[cfg(feature = "clusters")]
     fn start(&mut self, now: Time, config: raft::Config, saved: Saved) {
         debug_assert!(self.below.is_none(), "a node starts once");
         let keeps = match self.durability {
-            Durability::Volatile => Keeps::Nothing,
+            Durability::Volatile => raft::Keeps::Nothing,
             Durability::Durable => config.keeps,
         };
-        if keeps == Keeps::Nothing {
+        if keeps == raft::Keeps::Nothing {
             self.store.never_rest();
         }
         let raft = Raft::new(raft::Config { keeps, ..config }, saved, now, self.seed);
@@ -386,8 +394,8 @@ impl<S: Clone + PartialEq> Node<S> {
                 self.feed(now, raft::Input::Receive { from, message }, out);
             }
             Packet::Store(message) => {
-                let Some(below) = &mut self.below else { return };
-                if let Below::Raft(raft) = below {
+                #[cfg(feature = "clusters")]
+                if let Some(Below::Raft(raft)) = &mut self.below {
                     raft.note_waiting(from);
                     if message.body.is_large_upload() {
                         raft.note_upload(now);
@@ -440,6 +448,7 @@ impl<S: Clone + PartialEq> Node<S> {
     fn feed(&mut self, now: Time, input: raft::Input, out: &mut Output<S>) {
         let is_change = matches!(input, raft::Input::Change(_));
         let output = match &mut self.below {
+            #[cfg(feature = "clusters")]
             Some(Below::Raft(raft)) => raft.handle(now, input),
             Some(Below::Guest(guest)) => guest.handle(input),
             None => return,
@@ -501,6 +510,7 @@ impl<S: Clone + PartialEq> Node<S> {
     /// When to call [`Self::handle`] next, in ms; `None` when only an input can change anything.
     pub fn deadline(&self) -> Option<Time> {
         let below = match self.below.as_ref() {
+            #[cfg(feature = "clusters")]
             Some(Below::Raft(raft)) => Some(raft.deadline()),
             Some(Below::Guest(guest)) => guest.deadline(),
             None => None,

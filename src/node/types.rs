@@ -10,6 +10,7 @@ use crate::store::{self, Call, Fault, Return};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Packet {
     /// A message of Raft.
+    #[cfg_attr(not(feature = "clusters"), serde(with = "crate::encode::absent"))]
     Raft(raft::Message),
     /// A message of the store.
     Store(store::Message),

@@ -1,8 +1,7 @@
 // What a browser downloads.
 import { builtinModules } from 'node:module'
-import path from 'node:path'
 import { build } from 'esbuild'
-import { downloads, gzipped } from '../../xtask/size.mjs'
+import { bundle as firstBundle, downloads, gzipped, roomDownloads } from '../../xtask/size.mjs'
 import { packageDir } from '../node/support.mjs'
 
 export const compares =
@@ -37,32 +36,15 @@ const bundle = async (contents) => {
 
 const kilobytes = (files) => files.reduce((sum, bytes) => sum + gzipped(bytes), 0) / 1000
 
-/** What a document loads before its first paint, without and with a text field, and its engine. */
-const ofDocument = async () => {
-  const external = ['react', './offline.js', './sharedengine.js', './sharedfirstview.js']
-  const options = { bundle: true, minify: true, format: 'esm', write: false }
-  const first = "export { createShared } from './shared.js'; export { useShared } from './react.js'"
-  const bundles = await Promise.all([
-    ...[first, `${first}; export { textRef } from './text.js'`].map((contents) =>
-      build({ ...options, external, stdin: { contents, resolveDir: packageDir } }),
-    ),
-    ...['sharedengine.js', 'offline.js'].map((name) =>
-      build({
-        ...options,
-        external: ['./conflux.js', './sharedmigration.js'],
-        entryPoints: [path.join(packageDir, name)],
-      }),
-    ),
-  ])
-  return bundles.map(({ outputFiles }) => outputFiles[0].contents)
-}
+const DOCUMENT =
+  "export { createShared } from './shared.js'; export { useShared } from './react.js'"
 
 export default async ({ results, rounds }) => {
   for (const _ of rounds(1)) {
-    const core = downloads(packageDir)
-    const [first, withField, ...engine] = await ofDocument()
-    results.add('gzipped', OWN, 'KB', kilobytes(core), OWN)
-    results.add('gzipped', 'a document', 'KB', kilobytes([first, ...engine, ...core]), OWN)
+    const first = firstBundle(packageDir, DOCUMENT)
+    const withField = firstBundle(packageDir, `${DOCUMENT}; export { textRef } from './text.js'`)
+    results.add('gzipped', OWN, 'KB', kilobytes(downloads(packageDir)), OWN)
+    results.add('gzipped', 'a document', 'KB', kilobytes(roomDownloads(packageDir, DOCUMENT)), OWN)
     results.add('gzipped', 'a document, before its first paint', 'KB', kilobytes([first]), OWN)
     results.add(
       'gzipped',

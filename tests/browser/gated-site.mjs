@@ -87,7 +87,7 @@ export const startSite = async (t, browser, { isMounted, ...options } = {}) => {
   const web = express()
     .use(isMounted ? server.express() : (_, __, next) => next())
     .get(/\/(sharedengine|offline)\.js$/, async (_, __, next) => next(await gates.script))
-    .get('/conflux-wasm/conflux_bg.wasm', async (_, __, next) => next(await gates.wasm))
+    .get(/\.wasm$/, async (_, __, next) => next(await gates.wasm))
     .use('/conflux-wasm', express.static(packageDir))
     .get('/page.js', (_, response) => response.type('js').send(PAGE))
     .get('/app.js', (_, response) => response.type('js').send(site.app))

@@ -36,7 +36,7 @@ const buildProject = (files) => {
     format: 'esm',
     jsx: 'automatic',
   })
-  for (const name of ['conflux_bg.wasm', 'timer.js', 'ports.js'])
+  for (const name of ['conflux_bg.wasm', 'conflux_room.wasm', 'timer.js', 'ports.js'])
     copyFileSync(path.join(packageDir, name), path.join(cwd, 'dist', name))
   return cwd
 }

@@ -60,7 +60,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
       // Servers of pages without a build match the names like this.
       assert.ok(files.every((name) => /^[\w.]+$/.test(name)))
       assert.deepEqual(files.toSorted(), [
-        'LICENSE', 'NOTICES.txt', 'README.md', 'browser.js', 'conflux.cjs', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.js', 'conflux_bg.wasm', 'conflux_node_bg.wasm', 'files.cjs', 'redis.cjs', 'memoryroom.cjs', 'idle.cjs', 'folderlock.cjs', 'sharedserver.cjs',
+        'LICENSE', 'NOTICES.txt', 'README.md', 'browser.js', 'conflux.cjs', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.js', 'conflux_bg.wasm', 'conflux_node_bg.wasm', 'conflux_room.wasm', 'files.cjs', 'redis.cjs', 'memoryroom.cjs', 'idle.cjs', 'folderlock.cjs', 'sharedserver.cjs',
         'index.d.ts', 'inline.d.ts', 'inline.js', 'node.cjs', 'node.d.cts', 'node.js', 'openapi.json', 'package.json',
         'react.cjs', 'react.d.cts', 'react.d.ts', 'react.js', 'redux.cjs', 'redux.d.cts', 'redux.d.ts', 'redux.js',
         'background.cjs', 'background.d.cts', 'background.d.ts', 'background.js', 'background.js.map',

@@ -7,7 +7,7 @@ import { freeze } from './assets.mjs'
 
 const source = (/** @type {string} */ name) => fileURLToPath(new URL(name, import.meta.url))
 /** The package's files that a bundle loads by their URLs. */
-export const RUNTIME = ['conflux_bg.wasm', 'timer.js', 'ports.js']
+export const RUNTIME = ['conflux_bg.wasm', 'conflux_room.wasm', 'timer.js', 'ports.js']
 const EXAMPLES = ['redux', 'workspace']
 
 /**

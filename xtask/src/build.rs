@@ -23,6 +23,38 @@ pub(crate) enum Build {
     Small,
 }
 
+impl Build {
+    /// The modules that are compiled. Without `Room`, pack.mjs gives the `Web` module both names.
+    fn modules(self) -> &'static [Module] {
+        match self {
+            Self::Quick | Self::Tested => &[Module::Web, Module::Node],
+            Self::Small => &[Module::Web, Module::Room, Module::Node],
+        }
+    }
+}
+
+/// A WebAssembly module of the package.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Module {
+    /// For browsers.
+    Web,
+    /// For a room's document in a browser: without the feature `clusters`.
+    Room,
+    /// For Node.js.
+    Node,
+}
+
+impl Module {
+    /// The folder of its bindings, and the names of the module and its script there.
+    fn names(self) -> [&'static str; 3] {
+        match self {
+            Self::Web => ["web", "conflux_bg.wasm", "conflux.js"],
+            Self::Room => ["room", "conflux_room.wasm", "conflux_room.js"],
+            Self::Node => ["nodejs", "conflux_node_bg.wasm", "conflux.cjs"],
+        }
+    }
+}
+
 /// Compiles the core in the least time, on all processors.
 const FAST: [&str; 2] = [
     "profile.page.package.conflux-wasm.opt-level=0",
@@ -60,7 +92,7 @@ fn package_as(package: PathBuf, build: Build, options: &[&str]) -> Result<PathBu
     })?;
     step("packing");
     files::remove(package.parent().context("it lies in a folder")?)?;
-    for folder in ["web", "nodejs"] {
+    for [folder, ..] in build.modules().iter().map(|it| it.names()) {
         files::copy(&bindings.join(folder), &package)?;
     }
     let mut pack = command("node", ["xtask/pack.mjs"]);
@@ -81,44 +113,46 @@ pub(crate) fn tarball(package: &Path) -> Result<PathBuf> {
     files.find(|file| file.extension().is_some_and(|end| end == "tgz")).context("a tarball")
 }
 
-/// Builds the core, and the scripts that load it: `web` is for browsers and `nodejs` for Node.js.
-/// Returns the folder in which each has a folder.
+/// Builds the core's modules, and the scripts that load them. Returns the folder in which each has a
+/// folder.
 fn bindings(build: Build) -> Result<PathBuf> {
-    let folder = tools::target().join("bindings").join(format!("{build:?}"));
-    for kind in ["web", "nodejs"] {
-        step(&format!("building the core for WebAssembly ({kind})"));
-        let (compile, profile) = core(build, kind)?;
-        let module = compile_module(compile, "conflux-wasm", profile)?;
-        let name = if kind == "nodejs" { "conflux_node" } else { "conflux" };
-        let kind_folder = folder.join(kind);
-        let written = tools::modified(&kind_folder.join(format!("{name}_bg.wasm")));
+    let all = tools::target().join("bindings").join(format!("{build:?}"));
+    for &module in build.modules() {
+        let [folder, wasm, script] = module.names();
+        step(&format!("building the core for WebAssembly ({folder})"));
+        let (compile, profile) = core(build, module)?;
+        let compiled = compile_module(compile, "conflux-wasm", profile)?;
+        let folder = all.join(folder);
         // The xtask decides how, so it counts as one of the sources.
-        if written > tools::modified(&module).max(tools::modified(&env::current_exe()?)) {
+        let changed = tools::modified(&compiled).max(tools::modified(&env::current_exe()?));
+        if tools::modified(&folder.join(wasm)) > changed {
             continue;
         }
-        files::remove(&kind_folder)?;
-        bindgen(&module, name, kind, &kind_folder)?;
-        if build == Build::Small && kind == "web" {
-            let shrunk = shrink(&kind_folder.join("conflux_bg.wasm"));
+        files::remove(&folder)?;
+        // A module names its script in its imports, and both of a page get them from the same one.
+        let (name, kind) =
+            if module == Module::Node { ("conflux_node", "nodejs") } else { ("conflux", "web") };
+        bindgen(&compiled, name, kind, &folder)?;
+        fs::rename(folder.join(format!("{name}.js")), folder.join(script))?;
+        fs::rename(folder.join(format!("{name}_bg.wasm")), folder.join(wasm))?;
+        if profile == "wasm" {
             // What is half done must not pass for done the next time.
-            shrunk.inspect_err(|_| drop(files::remove(&kind_folder)))?;
-        }
-        if kind == "nodejs" {
-            fs::rename(kind_folder.join("conflux_node.js"), kind_folder.join("conflux.cjs"))?;
+            shrink(&folder.join(wasm)).inspect_err(|_| drop(files::remove(&folder)))?;
         }
     }
-    Ok(folder)
+    Ok(all)
 }
 
-/// The `cargo rustc` for one kind of bindings of the core, and its profile.
-pub(crate) fn core(build: Build, kind: &str) -> Result<(Command, &'static str)> {
+/// The `cargo rustc` for one module, and its profile.
+pub(crate) fn core(build: Build, module: Module) -> Result<(Command, &'static str)> {
     let (mut compile, profile) = match build {
         Build::Quick => (cargo(["rustc", "--config", FAST[0], "--config", FAST[1]]), "page"),
         Build::Tested => (cargo(["rustc"]), "page"),
-        Build::Small if kind == "nodejs" => (cargo(["rustc"]), "release"),
+        Build::Small if module == Module::Node => (cargo(["rustc"]), "release"),
         Build::Small => (small()?, "wasm"),
     };
     compile.args(["--features", if profile == "wasm" { "js" } else { "memory-room" }]);
+    compile.args((module == Module::Room).then_some("--no-default-features"));
     Ok((compile, profile))
 }
 

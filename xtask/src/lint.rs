@@ -4,7 +4,7 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use crate::build::{self, Build};
+use crate::build::{self, Build, Module};
 use crate::process::Process;
 use crate::tools::{self, cargo, command, native, node_tool, run, step};
 use crate::website;
@@ -34,10 +34,16 @@ pub(crate) fn lint() -> Result<()> {
     run(command("node", ["xtask/format.mjs", "--check"]))?;
     run(node_tool("eslint/bin/eslint.js", ["--max-warnings=0", "."]))?;
     run(command("node", ["xtask/check-types.mjs"]))?;
-    let (core, profile) = build::core(Build::Tested, "web")?;
+    let (core, profile) = build::core(Build::Tested, Module::Web)?;
     build::compile_wasm(with_clippy(core), "conflux-wasm", profile)?;
-    let lab = ["check", "--package", "conflux-lab", "--target", tools::WASM, "--profile", profile];
-    run(with_clippy(cargo(lab)))?;
+    let check = |package: &[&str]| {
+        let mut check = cargo(["check", "--target", tools::WASM, "--profile", profile]);
+        check.arg("--package").args(package);
+        run(with_clippy(check))
+    };
+    // Only the optimized build compiles the module for rooms.
+    check(&["conflux-wasm", "--no-default-features", "--features", "js"])?;
+    check(&["conflux-lab"])?;
     clippy.finish()?;
     step("the linters have passed");
     Ok(())

@@ -23,7 +23,7 @@ use super::elastic::ElasticCluster;
 use super::fixed::FixedCluster;
 use super::room::RoomCluster;
 use super::transport::{Message, Transport};
-use super::types::{Effect, Input, Kind, Notice, Output, Phase, Settings};
+use super::types::{Effect, Input, Kind, Notice, Output, Phase, Settings, only_in_clusters};
 use crate::broadcast::Broadcasts;
 use crate::client::{Client, Perform};
 use crate::elastic::{self, View};
@@ -141,10 +141,12 @@ impl<S: Clone + PartialEq> Host<S> {
         client.set_leaving(!visible);
         let cluster: Box<dyn Cluster> = match &settings.kind {
             Kind::Fixed { id, plan, replace_after, learners } => {
+                only_in_clusters();
                 let node = (id.clone(), plan.clone(), *replace_after, *learners);
                 Box::new(FixedCluster::new(&settings, node, now, seed.wrapping_add(1)))
             }
             Kind::Elastic { max_voters, .. } => {
+                only_in_clusters();
                 let (version, seed) = (settings.store.version, seed.wrapping_add(1));
                 Box::new(ElasticCluster::new(*max_voters, version, visible, now, seed))
             }
@@ -500,6 +502,7 @@ impl<S: Clone + PartialEq> Host<S> {
     fn act(&mut self, now: Time, action: Action, out: &mut Output<S>) {
         match action {
             Action::Run { node, epoch, own, members, saved, first_election } => {
+                only_in_clusters();
                 let config = raft::Config { first_election, ..raft::Config::new(node, members) };
                 self.run(now, config, (epoch, own), saved, out);
             }
@@ -517,6 +520,7 @@ impl<S: Clone + PartialEq> Host<S> {
             Action::ShowUp => self.show_up(now),
             Action::Stop(node) => self.stop(node, out),
             Action::Change(node, change) => {
+                only_in_clusters();
                 // The membership controller asks again until the tab is a member.
                 let delays = matches!(self.settings.kind, Kind::Elastic { .. })
                     && matches!(change, Change::Add { .. })

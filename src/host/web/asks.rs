@@ -5,6 +5,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::elastic::{self, Record, Registry, StopReason};
 use crate::host::elastic::number;
+use crate::host::types::only_in_clusters;
 use crate::raft::{NodeId, Saved};
 use crate::storage::{self, Batch};
 use crate::store::{LastState, Sessions};
@@ -114,6 +115,7 @@ fn read_registry(value: &JsValue) -> Option<Registry> {
 }
 
 fn read_record(value: &JsValue) -> Result<Record, String> {
+    only_in_clusters();
     let incarnation = get(value, "incarnation").as_string();
     let incarnation = incarnation.and_then(|hex| u64::from_str_radix(&hex, 16).ok());
     let epoch = get(value, "epoch").as_f64();

@@ -25,7 +25,7 @@ use self::machine::{JsMachine, Saving};
 use super::core::Host;
 use super::elastic::{name, number};
 use super::options::Options;
-use super::types::{Effect, Input, Notice, Output};
+use super::types::{Effect, Input, Notice, Output, only_in_clusters};
 use crate::client::{Client, Outcome, Preview, Record, Settled};
 use crate::elastic;
 use crate::raft::{Blob, NodeId, Time};
@@ -567,6 +567,7 @@ impl WebHost {
                     }
                 }
                 Effect::Write { generation, node, epoch, persist } => {
+                    only_in_clusters();
                     let Batch { hard, snapshot, entries, .. } = Batch::new(&persist);
                     let (epoch, seq) = (epoch as f64, persist.seq as f64);
                     let at = (f64::from(generation), name(node));
@@ -575,6 +576,7 @@ impl WebHost {
                     self.check_storage(generation, node, written);
                 }
                 Effect::Elastic { generation, effect } => {
+                    only_in_clusters();
                     let asked = self.ask(generation, effect);
                     self.check_storage(generation, 0, asked);
                 }
@@ -618,6 +620,7 @@ impl WebHost {
         node: &str,
         value: &JsValue,
     ) -> Result<(), JsValue> {
+        only_in_clusters();
         let bad = || JsValue::from(js_sys::Error::new(&format!("unknown response type `{what}`")));
         let generation = generation as u32;
         if what == "persisted" {

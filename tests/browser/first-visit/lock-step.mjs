@@ -15,7 +15,7 @@ import { listen } from './site.mjs'
  */
 
 /** What a first view must not need: the engine's scripts, its `.wasm` file and the socket. */
-export const ENGINE = ['sharedengine.js', 'conflux.js', 'offline.js', 'conflux_bg.wasm', 'socket']
+export const ENGINE = ['sharedengine.js', 'conflux.js', 'offline.js', 'conflux_room.wasm', 'socket']
 
 /** Reads the receiver from a frame's header: `to` is its fourth number (src/wire/mod.rs). */
 const nameOf = (message) => {

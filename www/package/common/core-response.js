@@ -8,6 +8,9 @@
 const requests = () => (Object(globalThis)[Symbol.for('conflux.coreRequests')] ??= {})
 
 /** @param {URL} source */
+export const isRequested = ({ href }) => href in requests()
+
+/** @param {URL} source */
 export const requestCore = ({ href }) => {
   // The caller of `takeCore` handles a failure.
   if (!(href in requests())) (requests()[href] = fetch(href)).catch(() => {})

@@ -1,6 +1,6 @@
-// Downloads the WebAssembly module, once for the main entry and all documents.
+// Downloads each WebAssembly module, once for the main entry and all documents.
 // @ts-expect-error The build generates this file.
-import init, { CoreNode } from './conflux.js'
+import init, { CoreNode, createBindings } from './conflux.js'
 import { createConflux } from '../api/shell.js'
 import { browser } from '../browser/platform.js'
 import { takeCore } from '../common/core-response.js'
@@ -57,3 +57,20 @@ let downloaded
  *   and `slim`.
  */
 export const downloadCore = (source) => (downloaded ??= loadWithRetries(source))
+
+/** @param {URL} source */
+const loadRoomCore = async (source) => {
+  const bindings = createBindings()
+  await bindings.init({ module_or_path: takeCore(source) })
+  return createConflux(() => bindings.CoreNode, browser)
+}
+
+/** @type {Promise<ReturnType<typeof createConflux> | undefined> | undefined} */
+let downloadedForRooms
+
+/**
+ * Resolves with a `conflux` that runs only rooms, or with nothing if its one attempt has failed.
+ * @param {URL} source
+ */
+export const downloadRoomCore = (source) =>
+  (downloadedForRooms ??= loadRoomCore(source).catch(() => undefined))

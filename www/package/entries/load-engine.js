@@ -12,10 +12,12 @@ import { startEarly } from './head-start.js'
  * @returns {Promise<Connect>}
  */
 export const loadEngine = async (document, conflux, requestCore) => {
-  const engine = import('./sharedengine.js').then(({ start }) => start(conflux))
+  const engine = import('./sharedengine.js').then(({ start }) => start(conflux, document.options))
   try {
     // A prerendered page connects only when the user opens it.
     if (!Object(globalThis.document).prerendering) document.headStart = startEarly(document, engine)
+    // A document that this task has created between tabs comes first, because its module serves both.
+    if (document.options.room) await undefined
     if (!conflux) requestCore?.()
   } catch {
     // The engine runs into the same problem, and reports it.

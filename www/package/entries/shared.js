@@ -2,6 +2,7 @@
 // renders without waiting for the WebAssembly module.
 import { requestCore } from '../common/core-response.js'
 import { createHandle } from '../sync/document/create-shared.js'
+import { coreUrls } from './core-urls.js'
 import { loadEngine } from './load-engine.js'
 
 /** @import * as api from '../types/shared.js' */
@@ -14,7 +15,8 @@ export { saveChanges } from '../sync/document/save-changes.js'
 export const createShared = (options) =>
   createHandle(options, (document) =>
     loadEngine(document, document.options.conflux, () => {
-      requestCore(new URL('conflux_bg.wasm', import.meta.url))
+      const { full, small } = coreUrls(document.options)
+      requestCore(small ?? full)
       // A room's node waits for this, and reports a failure.
       if (document.options.room) import('../storage/journals/offline.js').catch(() => {})
     }),
