@@ -13,7 +13,7 @@ await session.post('Profiler.enable')
 await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true })
 
 const { default: WebSocket } = await import('ws')
-const { createShared } = await import('../node/documents.mjs')
+const { createShared, entry } = await import('../node/documents.mjs')
 const { openRoom, settle } = await import('../node/stores.mjs')
 const { imported: conflux, packageDir } = await import('../node/support.mjs')
 const { listening } = await import('./app-server.mjs')
@@ -96,7 +96,7 @@ const workOf = async (edit, pages) => {
   return { calls, steps: least((it) => it.steps) }
 }
 
-const assertSameWork = async (t, rooms, edit) => {
+const assertSameWork = async (t, rooms, edit, most = SCANS * (CHANGED[t.name] ?? 1)) => {
   const work = []
   for (const room of rooms) work.push(await workOf((n) => edit(room.writer, n), room.pages))
   const [small, large] = work
@@ -104,7 +104,7 @@ const assertSameWork = async (t, rooms, edit) => {
   assert.ok(small.calls > 1000, 'the calls are counted')
   assert.ok(large.calls - small.calls < (LARGE - SMALL) / 4, 'no function runs for each record')
   const scans = (large.steps - small.steps) / (LARGE - SMALL)
-  assert.ok(scans <= SCANS * (CHANGED[t.name] ?? 1), `${scans} scans`)
+  assert.ok(scans <= most, `${scans} scans`)
 }
 
 const openDocument = async (t, data, rules) => {
@@ -142,6 +142,46 @@ describe("an edit's work does not grow with the data", () => {
         end()
       }),
     )
+    for (const { pages } of rooms) assert.deepEqual(pages[1].getState(), pages[0].getState())
+  })
+
+  it('in an object or a `Map` by id, which nobody scans unless the app reads all of it', async (t) => {
+    const [bindings, vue, svelte] = await Promise.all(['bindings', 'vue', 'svelte'].map(entry))
+    const rules = {
+      merge: { map: { kind: 'map' }, 'map.*.due': { kind: 'date' }, '**.text': { kind: 'text' } },
+      local: { 'byId.*.selected': false },
+      validate: ({ paths }) => paths.length === 1,
+    }
+    const rooms = []
+    for (const size of [SMALL, LARGE]) {
+      const byId = JSON.parse(JSON.stringify(dataOf(size).byId))
+      const room = await openDocument(t, { byId, map: byId, canvas: { byId } }, rules)
+      for (const key of ['byId', 'map']) {
+        const item = bindings.itemWithSetter(key, 'k7')[0]
+        for (const page of room.pages) t.after(item.watch(page, () => item.read(page)))
+      }
+      rooms.push(room)
+    }
+    const setItem = (page, key, changes) =>
+      bindings.itemWithSetter(key, 'k7')[1](page, (it) => ({ ...it, ...changes }))
+    for (const [name, edit] of Object.entries({
+      '`useSharedItem`': (page, n) => setItem(page, 'byId', { x: n }),
+      'the same in a `Map`': (page, n) => setItem(page, 'map', { due: new Date(n) }),
+      typing: (page, n) => setItem(page, 'byId', { text: 'a'.repeat(n) }),
+      '`update`': (page, n) => page.update(({ byId }) => void (byId.k8.x = n)),
+      'a nested object': (page, n) => page.update(({ canvas }) => void (canvas.byId.k8.x = n)),
+      'an undo': (page) => page.undo(),
+    }))
+      await t.test(name, (t) => assertSameWork(t, rooms, edit, 0.1))
+    for (const [name, read] of Object.entries({
+      Vue: (page) => vue.useShared(page, 'byId').value,
+      Svelte: (page) => svelte.useShared(page, 'byId').current,
+    })) {
+      const shown = rooms.map(({ pages }) => read(pages[1]).k9)
+      const edit = (page, n) => (read(page).k9.x = `${name} ${n}`)
+      await t.test(name, (t) => assertSameWork(t, rooms, edit, 0.1))
+      for (const { x } of shown) assert.equal(x, `${name} 6`)
+    }
     for (const { pages } of rooms) assert.deepEqual(pages[1].getState(), pages[0].getState())
   })
 

@@ -3,10 +3,12 @@
 import { decodeArgs, encodeArgs, withNulls } from '../common/args.js'
 import { traitsOf } from '../common/builtin.js'
 import { isProduction, skipsGuards } from '../common/development.js'
+import { differenceOf } from '../common/difference.js'
 import { fail } from '../common/errors.js'
 import { freeze } from '../common/freeze.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
+import { forApp } from '../common/tables.js'
 import { createSaver } from './saver.js'
 import { createFrozenCopies } from './frozen-copies.js'
 
@@ -105,6 +107,8 @@ export class Machine {
   #frozenCopies
   /** The built-in reducer never mutates, so its states are frozen in place. */
   #freezes
+  /** @type {unknown} Only what differs from this state needs freezing. */
+  #lastFrozen
   #isProduction = isProduction()
   #skipsGuards
   /**
@@ -275,7 +279,7 @@ export class Machine {
    * @returns {any}
    */
   forApp(state) {
-    return this.#skipsGuards ? state : this.copy(state)
+    return this.#skipsGuards && !this.hooks.isDocument ? state : this.copy(state)
   }
 
   /**
@@ -284,7 +288,8 @@ export class Machine {
    * @returns {any}
    */
   copy(state) {
-    if (this.#freezes) return freeze(state)
+    if (this.#freezes)
+      return forApp((this.#lastFrozen = freeze(state, this.#lastFrozen, differenceOf)))
     const copy = this.#frozenCopies?.get(state)
     // `get` may have detected a mutation.
     return this.#frozenCopies ? copy : state

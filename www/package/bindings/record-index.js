@@ -1,8 +1,19 @@
 // Finds the records of a list or object by id. The index is updated from the difference between two
 // versions.
-import { differenceOf, keysOf } from '../common/difference.js'
+import { differenceOf } from '../common/difference.js'
+import { forApp, rowsOf, withParts } from '../common/tables.js'
+import { decodeKey } from '../sync/data/map-keys.js'
 import { isPlain, isSameKind, isSameList } from '../sync/data/values.js'
 import { itemId } from '../sync/data/item-identity.js'
+
+/** @import { Difference } from '../common/difference.js' */
+
+/** @type {(before: unknown, after: unknown) => Difference | undefined} */
+const differenceBetween = (before, after) => {
+  if (isSameKind(before, after)) return differenceOf(before, after)
+  const areMaps = before instanceof Map && after instanceof Map
+  return areMaps ? rowsOf(before)?.differenceTo(rowsOf(after)) : undefined
+}
 
 export class RecordIndex {
   #scope
@@ -28,8 +39,9 @@ export class RecordIndex {
   /** Returns the same array until an id is added, removed or moved. */
   get ids() {
     if (this.#hasOldIds) {
-      const entries = this.#entries(this.#value)
-      const ids = [...new Set(entries.map(([id]) => id))]
+      const ids = rowsOf(this.#value)?.keys.map((key) => this.#idOf(undefined, key)) ?? [
+        ...new Set(this.#entries(this.#value).map(([id]) => id)),
+      ]
       if (!isSameList(ids, this.#ids)) this.#ids = ids
       this.#hasOldIds = false
     }
@@ -38,15 +50,16 @@ export class RecordIndex {
 
   /** @param {unknown} id */
   get(id) {
-    return this.#records.get(isPlain(this.#value) ? `${id}` : id)
+    return forApp(this.#records.get(isPlain(this.#value) ? `${id}` : id))
   }
 
   /** @param {any} value The key's current value. */
   update(value) {
     const old = this.#value
     this.#value = value
-    if (old !== value && !(this.#isRegular && isSameKind(old, value) && this.#patch(old, value)))
-      this.#rebuild(value)
+    if (old === value) return this
+    const difference = this.#isRegular && differenceBetween(old, value)
+    if (!difference || !this.#patch(difference)) this.#rebuild(value)
     return this
   }
 
@@ -56,33 +69,28 @@ export class RecordIndex {
    */
   with(id, record) {
     const value = this.#value
-    if (value instanceof Map) {
-      const copy = new Map(value)
-      if (record === undefined) copy.delete(id)
-      else copy.set(id, record)
-      return copy
-    }
-    if (Array.isArray(value)) {
-      const copy = [...value]
-      copy.splice(value.indexOf(this.get(id)), 1, ...(record === undefined ? [] : [record]))
-      return copy
-    }
-    const copy = { ...value, [`${id}`]: record }
-    if (record === undefined) delete copy[`${id}`]
-    return copy
+    const isRemoval = record === undefined
+    if (!Array.isArray(value))
+      return withParts(value, isRemoval ? [id] : [], isRemoval ? [] : [[id, record]])
+    const index = value.indexOf(this.#records.get(id))
+    return isRemoval ? value.toSpliced(index, 1) : value.with(index, record)
   }
 
   /** @type {(record: any, key: unknown) => unknown} */
   #idOf(record, key) {
-    return Array.isArray(this.#value) ? itemId(record, this.#scope) : key
+    if (Array.isArray(this.#value)) return itemId(record, this.#scope)
+    return this.#value instanceof Map && rowsOf(this.#value) ? decodeKey(`${key}`) : key
   }
 
   /** @type {(value: any) => [id: unknown, record: unknown][]} */
   #entries(value) {
+    const rows = rowsOf(value)
+    const values = rows?.values()
     const parts =
-      Array.isArray(value) || value instanceof Map
+      rows?.keys.map((key, index) => [key, values?.[index]]) ??
+      (Array.isArray(value) || value instanceof Map
         ? value.entries()
-        : Object.entries(isPlain(value) ? value : {})
+        : Object.entries(isPlain(value) ? value : {}))
     /** @type {[unknown, unknown][]} */
     const entries = Array.from(parts, ([key, record]) => [this.#idOf(record, key), record])
     return entries.filter(([id, record]) => id !== undefined && record !== undefined)
@@ -100,10 +108,9 @@ export class RecordIndex {
 
   /**
    * Returns false if an id is missing or repeats.
-   * @type {(old: object, value: object) => boolean}
+   * @param {Difference} difference
    */
-  #patch(old, value) {
-    const { removed, added } = differenceOf(old, value)
+  #patch({ removed, added, keepsOrder }) {
     for (const [key, record] of removed) {
       const id = this.#idOf(record, key)
       this.#records.delete(id)
@@ -111,7 +118,7 @@ export class RecordIndex {
       this.#hasOldIds ||= !added.has(key) || this.#idOf(added.get(key), key) !== id
     }
     this.#hasOldIds ||= removed.size !== added.size
-    if (isPlain(value)) this.#hasOldIds ||= !isSameList(keysOf(old), keysOf(value))
+    this.#hasOldIds ||= !keepsOrder && !Array.isArray(this.#value)
     for (const [key, record] of added) {
       const id = this.#idOf(record, key)
       if (id === undefined || record === undefined || this.#records.has(id)) return false

@@ -1,8 +1,10 @@
 // The records under one key of a document, by id, for `useSharedIds` and `useSharedItem`. All rows
 // share one index and one subscription, so an edit notifies only the row that shows it.
 import { call } from '../common/errors.js'
+import { originalOf } from '../common/tables.js'
 import { scopeOf } from '../sync/data/item-identity.js'
-import { keyOf } from './key-source.js'
+import { withoutProxies } from '../sync/data/without-proxies.js'
+import { originalKeyOf } from './key-source.js'
 import { RecordIndex } from './record-index.js'
 import { withSetter } from './setter.js'
 
@@ -27,7 +29,7 @@ class Records {
    * @param {string} key
    */
   constructor(shared, key) {
-    this.#source = keyOf(key)
+    this.#source = originalKeyOf(key)
     // Throws unless `shared` is a document or a history.
     this.#source.first(shared)
     const scope = scopeOf(shared, [key])
@@ -51,11 +53,12 @@ class Records {
    * @type {(id: unknown, update: unknown) => void}
    */
   set(id, update) {
-    this.#shared.set(this.#key, (/** @type {unknown} */ value) => {
+    this.#shared.set((/** @type {any} */ state) => {
+      const value = originalOf(state)[this.#key]
       const old = this.#index.update(value).get(id)
-      if (old === undefined) return value
-      const record = typeof update === 'function' ? update(old) : update
-      return record === old ? value : this.#index.update(value).with(id, record)
+      const record = old !== undefined && typeof update === 'function' ? update(old) : update
+      if (old === undefined || record === old) return {}
+      return { [this.#key]: this.#index.update(value).with(id, withoutProxies(record, old)) }
     })
   }
 

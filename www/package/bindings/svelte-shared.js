@@ -3,7 +3,7 @@ import { untrack } from 'svelte'
 import { get as valueOf } from 'svelte/store'
 import { badArgument } from '../common/options.js'
 import { HAS_NAMED_KEYS } from '../common/source.js'
-import { keyOf } from './key-source.js'
+import { originalKeyOf } from './key-source.js'
 import { KEYS } from '../sync/data/branch.js'
 import { mutableStateOf } from './mutable/mutable-state.js'
 import { StoreCopies } from './mutable/store-copies.js'
@@ -77,7 +77,7 @@ const svelte = {
 
 /** @type {typeof api.useShared} */
 export const useShared = (shared, key) => {
-  const { first, read, watch } = keyOf(key)
+  const { first, read, watch } = originalKeyOf(key)
   /** @type {{ source: unknown, state: MutableState, follow: () => void } | undefined} */
   let held
   let isTracked = false

@@ -3,13 +3,15 @@
 //
 // The difference of a large value is remembered, so that later passes need not scan it again.
 import { globalMap } from './global-map.js'
+import { isTable, rowsOf, tables } from './tables.js'
 
 /**
  * The parts that only the old version has, and those that only the new one has, by index or key. A
  * part that has changed or moved is in both. For lists, the indexes ascend, and the items in
- * neither map are identical and in the same order in both versions.
+ * neither map are identical and in the same order in both versions. For objects, `keepsOrder` may tell
+ * that no key has moved, and that the new ones are last, in the order of `added`.
  * @template [Key=any]
- * @typedef {{ removed: Map<Key, any>, added: Map<Key, any> }} Difference
+ * @typedef {{ removed: Map<Key, any>, added: Map<Key, any>, keepsOrder?: boolean }} Difference
  */
 /**
  * What is known of a large value. `from` is the `id` of an earlier version, because a reference
@@ -41,6 +43,8 @@ export const rememberKeys = (object, keys) =>
  * @type {(object: object) => string[]}
  */
 export const keysOf = (object) => {
+  const rows = tables.get(object)
+  if (rows) return rows.keys
   const keys = versions.get(object)?.keys ?? Object.keys(object)
   return keys.length < LARGE ? keys : rememberKeys(object, keys)
 }
@@ -59,7 +63,7 @@ export const remember = (before, after, difference) => {
  * backwards.
  * @type {(a: readonly unknown[], i: number, b: readonly unknown[], j: number, most: number, step: number) => number}
  */
-const countSame = (a, i, b, j, most, step) => {
+export const countSame = (a, i, b, j, most, step) => {
   let count = 0
   for (; count < most && Object.is(a[i], b[j]); count++) {
     i += step
@@ -101,19 +105,24 @@ export const scanLists = (before, after) => {
  * @type {(before: Record<string, any>, after: Record<string, any>) => Difference<string>}
  */
 export const scanObjects = (before, after) => {
+  const ofRows = rowsOf(before)?.differenceTo(rowsOf(after))
+  if (ofRows) return ofRows
   const [removed, added] = [new Map(), new Map()]
   const [old, keys] = [keysOf(before), keysOf(after)]
+  // A table is slow to read by key.
+  const [oldValues, values] = [tables.get(before)?.values(), tables.get(after)?.values()]
   let hasSameKeys = old.length === keys.length
   for (let i = 0; i < keys.length; i++) {
     const key = keys[i]
     hasSameKeys &&= key === old[i]
-    if (Object.is(after[key], before[key])) continue
-    added.set(key, after[key])
+    const part = values ? values[i] : after[key]
+    if (Object.is(part, oldValues && key === old[i] ? oldValues[i] : before[key])) continue
+    added.set(key, part)
     if (Object.hasOwn(before, key)) removed.set(key, before[key])
   }
   if (!hasSameKeys)
     for (const key of old) if (!Object.hasOwn(after, key)) removed.set(key, before[key])
-  return { removed, added }
+  return { removed, added, keepsOrder: hasSameKeys }
 }
 
 /**
@@ -130,14 +139,25 @@ export const differenceOf = (before, after) => {
 }
 
 /**
+ * Whether two objects are known to have the same keys, in the same order.
+ * @param {Difference} difference
+ */
+export const keepsKeys = ({ removed, added, keepsOrder }) =>
+  Boolean(keepsOrder) &&
+  removed.size === added.size &&
+  [...added.keys()].every((it) => removed.has(it))
+
+/** @param {object} value */
+const isFixed = (value) => isTable(value) || !Object.isExtensible(value)
+
+/**
  * Like `differenceOf`, for values that a store's app may have changed in place, for example by sorting
  * them. A remembered difference would then corrupt shared data.
  * @type {(before: any, after: any) => Difference}
  */
 export const checkedDifference = (before, after) => {
-  if (!Object.isExtensible(before) && !Object.isExtensible(after))
-    return differenceOf(before, after)
+  if (isFixed(before) && isFixed(after)) return differenceOf(before, after)
   if (Array.isArray(after)) return scanLists(before, after)
-  rememberKeys(after, Object.keys(after))
+  if (!isTable(after)) rememberKeys(after, Object.keys(after))
   return scanObjects(before, after)
 }

@@ -1,4 +1,5 @@
 // Serializes a state in pieces, so that a large one does not block the page.
+import { tables } from './tables.js'
 
 /** About how many characters a piece has. */
 const PIECE_LENGTH = 1 << 16
@@ -36,7 +37,7 @@ export function* stringify(state) {
         parts = 0
       }
     }
-    const keys = isList ? undefined : Object.keys(value)
+    const keys = isList ? undefined : (tables.get(value)?.keys ?? Object.keys(value))
     open.push({
       value,
       keys,

@@ -1,8 +1,29 @@
 // Updates the branches to a state that did not come from their own mutations, for example after a
 // remote change. Each branch stays with its object, also if that leaves the document and returns.
-import { isSameList, map, own, shallowCopy } from '../../sync/data/values.js'
+import { rowsOf } from '../../common/tables.js'
+import { isSameList, map, own, pick } from '../../sync/data/values.js'
 import { findMoved, matchParts, recordsById } from '../../sync/data/item-identity.js'
 import { Branch, KEYS, dataOf, partOf } from '../../sync/data/branch.js'
+
+/**
+ * Finds the keys or indexes whose parts differ, or with `isAll` returns all of them.
+ * @type {(before: any, after: any, isAll: boolean) => { changed: any[], hasSameKeys: boolean, keepsOrder?: boolean }}
+ */
+const compare = (before, after, isAll) => {
+  const { removed, added, keepsOrder } = rowsOf(before)?.differenceTo(rowsOf(after)) ?? {}
+  if (removed && added && keepsOrder) {
+    const changed = [...new Set([...added.keys(), ...removed.keys()])]
+    return { changed, hasSameKeys: 2 * changed.length === added.size + removed.size, keepsOrder }
+  }
+  const isList = Array.isArray(after)
+  const [old, keys] = isList ? [before, after] : [Object.keys(before), Object.keys(after)]
+  const changed = []
+  for (const key of isList
+    ? (old.length > keys.length ? old : keys).keys()
+    : new Set([...old, ...keys]))
+    if (isAll || !Object.is(before[key], after[key])) changed.push(key)
+  return { changed, hasSameKeys: isList ? old.length === keys.length : isSameList(old, keys) }
+}
 
 export class BranchUpdates {
   /**
@@ -57,14 +78,10 @@ export class BranchUpdates {
     if (branch.data === data && !branch.hasForeignParts) return
     const { parts, hasForeignParts, isList } = branch
     branch.hasForeignParts = false
-    const old = shallowCopy(parts)
-    const before = isList ? parts.map(dataOf) : map(parts, dataOf)
-    const [oldKeys, keys] = [parts, data].map((it) => (isList ? [] : Object.keys(it)))
-    const hasSameKeys = isList ? parts.length === data.length : isSameList(oldKeys, keys)
-    const longer = parts.length > data.length ? parts : data
-    const changed = [...(isList ? longer.keys() : new Set([...oldKeys, ...keys]))].filter(
-      (key) => hasForeignParts || !Object.is(before[key], data[key]),
-    )
+    const before = hasForeignParts ? map(parts, dataOf) : branch.data
+    const { changed, hasSameKeys, keepsOrder } = compare(before, data, hasForeignParts)
+    /** @type {any} */
+    const old = isList ? [...parts] : pick(parts, changed)
 
     const matchOf = matchParts(before, data, branch.place.scope)
     for (const key of changed) branch.release(old[key])
@@ -85,10 +102,12 @@ export class BranchUpdates {
     if (isList) {
       parts.length = data.length
       this.#changes.push([branch, 'length'])
+    } else if (keepsOrder) {
+      for (const key of changed) if (!Object.hasOwn(data, key)) delete parts[key]
     } else {
       const unordered = { ...parts }
       for (const key of Object.keys(unordered)) delete parts[key]
-      for (const key of keys) parts[key] = own(unordered, key)
+      for (const key of Object.keys(data)) parts[key] = own(unordered, key)
     }
   }
 

@@ -3,6 +3,7 @@
 //
 // All hooks of a document share one tree of branches, and each branch has one proxy.
 import { internalsOf, subscribeTo } from '../../common/source.js'
+import { forApp, originalOf } from '../../common/tables.js'
 import { scopeOf } from '../../sync/data/item-identity.js'
 import { ABSENT, MutationWriter } from '../../sync/document/mutation-writer.js'
 import { Assignments } from './assignments.js'
@@ -128,7 +129,7 @@ export class MutableState {
   /** Takes over the source's state. */
   update() {
     if (this.#mutations.size > 0 || this.#writer.hasStaged) return
-    const state = this.source.get()
+    const state = originalOf(this.source.get())
     if (state === this.#state) return
     this.#state = state
     this.root.ownPlace = { scope: scopeOf(this.source) }
@@ -226,7 +227,7 @@ export class MutableState {
 
   /** @type {(part: unknown) => any} */
   proxyOf(part) {
-    if (!(part instanceof Branch)) return part
+    if (!(part instanceof Branch)) return forApp(part)
     if (!part.proxy) {
       const traps = trapsOf(this, part)
       part.traps = Object.assign(traps, this.reactivity.traps?.(part, traps))

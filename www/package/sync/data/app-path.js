@@ -1,5 +1,6 @@
 // Finds and replaces a value in an app's state, by a path such as `['cards', id, 'text']`.
 import { badArgument } from '../../common/options.js'
+import { withParts } from '../../common/tables.js'
 import { ANY, DEEP, hasMisplacedDeep, parsePath } from './paths.js'
 import { allowsHoles, enter, idOf, isId } from './scope.js'
 import { isContainer, own } from './values.js'
@@ -100,13 +101,12 @@ export const findValue = (state, path, rootScope, previous, accepts = () => true
 export const findText = (state, path, scope, previous) =>
   findValue(state, path, scope, previous, (value) => !hasItems(value))
 
-/** @type {(value: any, keys: Id[], next: unknown) => any} */
-export const withValue = (value, keys, next) => {
+/** @type {(value: any, keys: Id[], next: unknown, copy?: typeof withParts) => any} */
+export const withValue = (value, keys, next, copy = withParts) => {
   if (keys.length === 0) return next
   const [key, ...rest] = keys
-  const child = withValue(childOf(value, key), rest, next)
-  if (value instanceof Map) return new Map(value).set(key, child)
-  return typeof key === 'number'
+  const child = withValue(childOf(value, key), rest, next, copy)
+  return typeof key === 'number' && !(value instanceof Map)
     ? Object.assign([...(value ?? [])], { [key]: child })
-    : { ...value, [key]: child }
+    : copy(value ?? {}, [], [[key, child]])
 }

@@ -1,4 +1,5 @@
 // One object or list of a document, with an identity that outlasts its immutable versions.
+import { withParts } from '../../common/tables.js'
 import { isContainer, map } from './values.js'
 import { placeOf } from './item-identity.js'
 
@@ -21,8 +22,11 @@ export class Branch {
    * @type {Set<any> | undefined}
    */
   #changed
-  /** A key was deleted since `#data` was built, so the keys may have another order. */
-  #hasLostKey = false
+  /**
+   * The keys of an object that were deleted since, even if they are back.
+   * @type {string[] | undefined}
+   */
+  #deleted
   /** The place of a root: the document, or a branch where it was removed. */
   ownPlace = /** @type {Place | undefined} */ (undefined)
   /** @type {Branch | undefined} */ parent
@@ -142,21 +146,32 @@ export class Branch {
 
   /** @param {any[]} keys */
   markChanged(keys) {
-    for (const key of keys) (this.#changed ??= new Set()).add(key)
-    this.#hasLostKey ||= !this.isList && keys.some((key) => !(key in this.parts))
+    const changed = (this.#changed ??= new Set())
+    for (const key of keys) {
+      changed.add(key)
+      if (this.isList || Object.hasOwn(this.parts, key)) continue
+      // If the key comes back, it goes last.
+      changed.delete(key)
+      ;(this.#deleted ??= []).push(key)
+    }
     this.parent?.markChanged([this.key])
   }
 
   /** @param {any[]} keys */
   #build(keys) {
-    const [data, parts, hasLostKey] = [this.#data, this.parts, this.#hasLostKey]
-    this.#hasLostKey = false
-    if (hasLostKey) return map(parts, dataOf)
+    const [data, parts, deleted = []] = [this.#data, this.parts, this.#deleted]
+    this.#deleted = undefined
     const isSame = keys.every(
       (key) => Object.is(dataOf(parts[key]), data[key]) && key in parts === key in data,
     )
-    if (isSame) return data
-    const copy = this.isList ? [...data] : { ...data }
+    if (isSame && deleted.length === 0) return data
+    if (!this.isList)
+      return withParts(
+        data,
+        deleted,
+        keys.map((key) => [key, dataOf(parts[key])]),
+      )
+    const copy = [...data]
     for (const key of keys)
       if (Object.hasOwn(parts, key)) copy[key] = dataOf(parts[key])
       else delete copy[key]

@@ -9,8 +9,11 @@
 //
 // A value that does not fit its rule stays as it is. If such a value is not JSON, sending it fails
 // with an error that names its path.
-import { patchList, patchObject } from './copies.js'
+import { patchList, patchObject, patchTable } from './copies.js'
 import { LARGE, differenceOf, keysOf } from '../../common/difference.js'
+import { freezeShallowly, isFrozen } from '../../common/freeze.js'
+import { isTable, tableFunctions, tables } from '../../common/tables.js'
+import { decodeKey, encodeKey } from './map-keys.js'
 import { readParts, writeParts } from './parts.js'
 import { enter, isId, kindOf } from './scope.js'
 import { isContainer, isPlain, isSameKind, map } from './values.js'
@@ -22,28 +25,15 @@ import { isContainer, isPlain, isSameKind, map } from './values.js'
 /** @param {any} rule */
 export const isConversion = (rule) => ['date', 'map', 'set'].includes(rule?.kind)
 
-/** @param {string} key */
-const isEscaped = (key) => {
-  const digits = key.replace(/^#+/, '')
-  return digits !== key && Number.isFinite(Number(digits)) && `${Number(digits)}` === digits
-}
-
-/** @param {Id} key */
-export const encodeKey = (key) => (typeof key === 'number' || isEscaped(key) ? `#${key}` : key)
-
-/** @param {string} key */
-export const decodeKey = (key) => {
-  if (!isEscaped(key)) return key
-  return key.startsWith('##') ? key.slice(1) : Number(key.slice(1))
-}
-
-/** @type {(value: unknown, kind?: Kind) => unknown} */
+/** @type {(value: unknown, kind?: Kind) => any} */
 export const unwrap = (value, kind) => {
   if (kind === 'date' && value instanceof Date) return value.toJSON() ?? value
   if (kind === 'set' && value instanceof Set) return [...value]
-  if (kind === 'map' && value instanceof Map && [...value.keys()].every(isId))
-    return Object.fromEntries([...value].map(([key, part]) => [encodeKey(key), part]))
-  return value
+  if (kind !== 'map' || !(value instanceof Map)) return value
+  const rows = tables.get(value)
+  if (rows) return tableFunctions.tableOf?.(rows)
+  if (![...value.keys()].every(isId)) return value
+  return Object.fromEntries([...value].map(([key, part]) => [encodeKey(key), part]))
 }
 
 /** @type {(json: unknown, kind?: Kind) => unknown} */
@@ -51,9 +41,10 @@ export const wrap = (json, kind) => {
   if (kind === 'date' && typeof json === 'string' && /^[+-]?\d{4,6}-\d\d-\d\d/.test(json))
     return Number.isNaN(Date.parse(json)) ? json : new Date(json)
   if (kind === 'set' && Array.isArray(json)) return new Set(json)
-  if (kind === 'map' && isPlain(json))
-    return new Map(Object.entries(json).map(([key, part]) => [decodeKey(key), part]))
-  return json
+  if (kind !== 'map' || !isPlain(json)) return json
+  const rows = tables.get(json)
+  if (rows) return tableFunctions.tableOf?.(rows, true)
+  return new Map(Object.entries(json).map(([key, part]) => [decodeKey(key), part]))
 }
 
 /**
@@ -69,7 +60,8 @@ const remap = (value, [old, oldResult], convert) => {
   if (Array.isArray(value)) return patchList(oldResult, { removed, added: parts })
   const gone = [...removed.keys()].filter((key) => !parts.has(key))
   const deletions = new Map(gone.map((key) => [key, undefined]))
-  return patchObject(oldResult, [...deletions, ...parts], keysOf(value))
+  const patch = isTable(value) ? patchTable : patchObject
+  return patch(oldResult, [...deletions, ...parts], keysOf(value))
 }
 
 /** Converts the values at one path. Whatever has not changed keeps its identity, on both sides. */
@@ -100,10 +92,12 @@ class PathConverter {
     if (!this.isNeeded) return value
     if (this.#jsonOf.has(value)) return this.#jsonOf.get(value)
     const oldJson = this.#jsonOf.get(previous)
+    const kind = kindOf(this.#scope)
+    const old = this.#hasInner && isTable(value) ? unwrap(previous, kind) : previous
     const json = this.#mapParts(
-      unwrap(value, kindOf(this.#scope)),
-      (child, part, key) => child.toJson(part, previous?.[key]),
-      oldJson && [this.#itemsOf.get(oldJson) ?? previous, oldJson],
+      unwrap(value, kind),
+      (child, part, key) => child.toJson(part, old?.[key]),
+      oldJson && [this.#itemsOf.get(oldJson) ?? old, oldJson],
     )
     this.#remember(value, json)
     return json
@@ -116,11 +110,11 @@ class PathConverter {
     if (previous !== undefined && oldJson === json) return previous
     if (this.#valueOf.has(json)) return this.#valueOf.get(json)
     const kind = kindOf(this.#scope)
-    const old = Object(unwrap(previous, kind))
+    const old = this.#hasInner ? Object(unwrap(previous, kind)) : undefined
     const value = wrap(
       this.#mapParts(json, (child, part, key) => child.fromJson(part, old[key]), [
         oldJson,
-        this.#itemsOf.get(oldJson) ?? previous,
+        this.#itemsOf.get(oldJson) ?? (isTable(json) ? old : previous),
       ]),
       kind,
     )
@@ -146,7 +140,7 @@ class PathConverter {
     /** @type {(part: unknown, key: Id) => unknown} */
     const convertPart = (part, key) => convert(this.#child(`${key}`), part, key)
     const result = (last && remap(value, last, convertPart)) ?? map(value, convertPart)
-    return Object.isFrozen(value) ? Object.freeze(result) : result
+    return isFrozen(value) ? freezeShallowly(result) : result
   }
 
   /** @param {string} key */

@@ -1,5 +1,6 @@
 // Makes a shallow copy of a list or object, with some of its parts changed.
 import { LARGE, keysOf, remember, rememberKeys } from '../../common/difference.js'
+import { tableFunctions } from '../../common/tables.js'
 import { spend } from '../../common/work.js'
 
 /** @import { Difference } from '../../common/difference.js' */
@@ -65,6 +66,13 @@ export const patchObject = (object, changes, keys = keysOf(object)) => {
     if (old !== part && part !== undefined) added.set(key, part)
   }
   if (hasSameKeys) rememberKeys(copy, keys)
-  remember(object, copy, { removed, added })
+  remember(object, copy, { removed, added, keepsOrder: hasSameKeys && keys === keysOf(object) })
   return copy
 }
+
+/**
+ * Like `patchObject`, for a value of a document. A large result is a table.
+ * @type {(object: Record<string, any>, changes: [string, unknown][], keys?: string[]) => any}
+ */
+export const patchTable = (object, changes, keys) =>
+  tableFunctions.withRows?.(object, changes, keys) ?? patchObject(object, changes, keys)

@@ -1,5 +1,6 @@
 // Turns what an app passes to a document into plain data, which can be frozen.
 import { isDeeplyFrozen } from '../../common/freeze.js'
+import { isTable } from '../../common/tables.js'
 import { MAX_DEPTH, isContainer, isSameKind, map } from './values.js'
 
 /** @import { differenceOf } from '../../common/difference.js' */
@@ -45,13 +46,20 @@ export const toData = (value, above = []) => {
  * @type {(value: any, current?: any, compare?: typeof differenceOf, above?: unknown[]) => any}
  */
 export const withoutProxies = (value, current, compare, above = []) => {
-  if (typeof value !== 'object' || !value || isDeeplyFrozen(value)) return value
+  if (typeof value !== 'object' || !value || isDeeplyFrozen(value) || isTable(value)) return value
   if (value[DATA] || value.__v_raw) return toData(value)
   const isCollection = value instanceof Map || value instanceof Set
   if (isCollection && !above.includes(value)) {
-    const parts = [...value]
-    const data = withoutProxies(parts, undefined, undefined, [...above, value])
-    return data === parts ? value : value instanceof Map ? new Map(data) : new Set(data)
+    const path = [...above, value]
+    /** @param {unknown} part */
+    const clean = (part) => withoutProxies(part, undefined, undefined, path)
+    let isClean = true
+    value.forEach(
+      (part, key) => (isClean &&= Object.is(clean(part), part) && Object.is(clean(key), key)),
+    )
+    if (isClean) return value
+    const parts = [...value].map(clean)
+    return value instanceof Map ? new Map(parts) : new Set(parts)
   }
   // The engine reports a cycle, and data that is too deep.
   if (!isContainer(value) || above.includes(value) || above.length > MAX_DEPTH) return value

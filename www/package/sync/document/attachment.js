@@ -2,6 +2,7 @@
 import { call, fail } from '../../common/errors.js'
 import { badArgument, invalidArgument } from '../../common/options.js'
 import { HAS_NAMED_KEYS, RESET } from '../../common/source.js'
+import { forApp } from '../../common/tables.js'
 import { defaultsOf } from '../data/defaults.js'
 import { isReset, resetError } from '../data/store-reset.js'
 import { map, own, pick } from '../data/values.js'
@@ -101,7 +102,7 @@ export class Attachment {
       throw error
     }
     this.#storageEvents = new StorageEvents(() =>
-      this.#write(pick(document.state[name] ?? {}, this.keys)),
+      this.#write(pick(forApp(document.state[name]) ?? {}, this.keys)),
     )
     this.#keys = map(this.#original, (value) => new AttachedKey(value))
     const value = own(document.options.initial, name) ?? {}
@@ -139,7 +140,7 @@ export class Attachment {
       const base = { ...state[name], ...pick(given, Object.keys(changes)) }
       // The store gets a first view only after the render that has brought it.
       const view = this.#document.firstView
-      if (view && Object.keys(changes).some((key) => base[key] !== state[name]?.[key]))
+      if (view && Object.keys(changes).some((key) => base[key] !== forApp(state[name]?.[key])))
         this.#document.showFirst(view, { [name]: base })
       return { [name]: { ...base, ...changes } }
     })
@@ -182,7 +183,7 @@ export class Attachment {
     // A first view arrives during a render, when the store's edits cannot be collected.
     if (this.#document.firstView) this.share()
     const before = this.#document.state
-    const state = before[this.#name] ?? {}
+    const state = forApp(before[this.#name]) ?? {}
     const keys = this.keys.filter(
       (key) => again.includes(key) || !Object.is(state[key], this.#keys[key].given),
     )

@@ -6,6 +6,7 @@ import { jobs } from '../../common/finishing.js'
 import { freeze } from '../../common/freeze.js'
 import { badArgument, checkFunction, describe, invalid } from '../../common/options.js'
 import { INTERNALS, ON_ATTACH, TIMING } from '../../common/source.js'
+import { forApp, tableFunctions } from '../../common/tables.js'
 import { FUNCTION_OPTIONS } from '../data/document-options.js'
 import { toData, withoutProxies } from '../data/without-proxies.js'
 import { isContainer, isPlain } from '../data/values.js'
@@ -67,8 +68,9 @@ const changesOf = ({ connection }, state, keyOrChanges, value) => {
   const compare = connection?.compare
   /** @type {(update: unknown, current: unknown) => any} */
   const resolve = (update, current) => {
-    const value = typeof update === 'function' ? update(current) : update
-    return freeze(withoutProxies(value, current, compare), current, compare)
+    const given = typeof update === 'function' ? update(forApp(current)) : update
+    const value = freeze(withoutProxies(given, current, compare), current, compare)
+    return tableFunctions.fromApp?.(value, current) ?? value
   }
   if (typeof keyOrChanges === 'string')
     return { [keyOrChanges]: resolve(value, state[keyOrChanges]) }
@@ -119,7 +121,7 @@ export const createHandle = (options, loadEngine, checkRules) => {
   const loaded = () => (isOnServer ? Promise.reject(onServer()) : document.loaded())
   const get = () => {
     jobs().onRead?.()
-    return document.state
+    return forApp(document.state)
   }
   /** @type {Shared<any>} */
   const shared = {
@@ -145,7 +147,9 @@ export const createHandle = (options, loadEngine, checkRules) => {
     getProvisionalState: get,
     getState() {
       jobs().onRead?.()
-      return document.firstView?.stored ?? document.connection?.committed() ?? document.initial
+      return forApp(
+        document.firstView?.stored ?? document.connection?.committed() ?? document.initial,
+      )
     },
     /** @type {(method: string, ...rest: any[]) => any} */
     perform(method, ...rest) {

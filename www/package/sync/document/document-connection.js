@@ -8,11 +8,12 @@ import { withApplied } from '../../common/errors.js'
 import { freeze } from '../../common/freeze.js'
 import { loginStamp } from '../../common/login.js'
 import { afterOthers } from '../../common/schedule.js'
+import { forApp, originalOf } from '../../common/tables.js'
 import { warnOnce } from '../../common/warn-once.js'
 import { CHANGE, UNDO } from '../data/change.js'
 import { withDefaults } from '../data/defaults.js'
 import { FIXED_OPTIONS, passedOptions } from '../data/document-options.js'
-import { getIn, isContainer, isPlain, pick } from '../data/values.js'
+import { clone, getIn, isContainer, isPlain, pick } from '../data/values.js'
 import { movedItemsIn } from '../merge/global-items.js'
 import { checkDocument } from '../node/document-checks.js'
 import { userOf } from '../node/document-methods.js'
@@ -183,7 +184,7 @@ export class DocumentConnection {
       })
     const { view, ...options } = nodeOptionsOf(document.options, headStart)
     /** @type {StoreOptions['view']} */
-    const viewOfRoom = view && ((_, ...rest) => view(this.committed(), ...rest))
+    const viewOfRoom = view && ((_, ...rest) => view(forApp(this.committed()), ...rest))
     /** @type {AnyNode} */
     this.node = this.replica.open(conflux, { ...options, ...rules, view: viewOfRoom, undo })
     this.host = /** @type {NodeHost} */ (this.replica.host)
@@ -457,7 +458,7 @@ export class DocumentConnection {
     const [stored, { initial }] = [this.node.getState(), this.#document]
     if (this.#committed?.stored === stored && this.#committed?.initial === initial)
       return this.#committed.state
-    const plain = { ...initial, ...Object(this.host.machine.hooks.plain?.(stored)) }
+    const plain = { ...initial, ...Object(originalOf(this.host.machine.hooks.plain?.(stored))) }
     const state = freeze(plain, this.#committed?.state, differenceOf)
     this.#committed = { stored, initial, state }
     return state
@@ -613,7 +614,8 @@ export class DocumentConnection {
     /** @param {Dropped} entry */
     const withRealIds = (entry) => ({ ...authored.complete(entry), value: entry.value })
     if (dropped || estimated) return { dropped, estimated: estimated?.map(withRealIds) }
-    const entries = label === UNDO ? authored.ofUndo(edits) : authored.ofFailure(edits)
+    // An undo has the node's own values, which may have tables.
+    const entries = label === UNDO ? authored.ofUndo(clone(edits)) : authored.ofFailure(edits)
     if (entries.length === 0) return {}
     return withApplied(error).applied === 'no' ? { dropped: entries } : { unconfirmed: entries }
   }

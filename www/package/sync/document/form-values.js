@@ -1,5 +1,6 @@
 // Merges a form's values into a document's. Both have the app's form, with dates and `local`
 // properties, and the three-way merge needs shared JSON.
+import { isFrozen } from '../../common/freeze.js'
 import { invalidArgument } from '../../common/options.js'
 import { reconcile } from '../replica/reconcile.js'
 import { Converter } from '../data/converter.js'
@@ -85,7 +86,7 @@ export const mergeForm = (form, found, scope) => {
   // An empty `from`, such as `''`, stands for a value that has never existed.
   const isDeleted = !found || (current === undefined && Boolean(from))
   const merged = mergeValues({ from, to, current, isDeleted, texts: form.texts }, scope)
-  const freezes = isContainer(json[2]) && Object.isFrozen(json[2])
+  const freezes = isContainer(json[2]) && isFrozen(json[2])
   const pass = { cache: new WeakMap(), rechecks: 0, freezes }
   const kept = reconcile(json[2], merged.value, scope, pass)
   const { value } = converter.fromJson({ value: kept }, { value: found?.value })

@@ -18,7 +18,7 @@ import { getIn, isSameList, pick } from '../data/values.js'
 import { withoutProxies } from '../data/without-proxies.js'
 import { WorkQueue } from '../replica/work-queue.js'
 import { DocumentListeners } from './document-listeners.js'
-import { dropTasks, droppedOf, leaveGuard, stepsIn } from './waiting-work.js'
+import { dropTasks, droppedKeys, droppedOf, leaveGuard, stepsIn } from './waiting-work.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Presence } from '../../types/index.js' */
@@ -568,7 +568,7 @@ export class SharedDocument {
     const before = this.state
     if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return false
     if (this.#phase === 'closed') {
-      this.reject(closed(), { dropped: defaultsOf(changes) })
+      this.reject(closed(), { dropped: droppedKeys(changes) })
       return false
     }
     if (this.firstView) this.firstView.isEdited = true
@@ -628,7 +628,7 @@ export class SharedDocument {
    */
   #dropHeld(error = closed()) {
     const changes = this.held && this.#endHeld(false)
-    if (changes) this.reject(error, { dropped: defaultsOf(changes) })
+    if (changes) this.reject(error, { dropped: droppedKeys(changes) })
   }
 
   /**

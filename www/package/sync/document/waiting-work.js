@@ -1,7 +1,8 @@
 // A document's work that only this page's memory has, mostly because it waits for the engine.
 import { asUnsent } from '../../common/errors.js'
+import { forApp } from '../../common/tables.js'
 import { defaultsOf } from '../data/defaults.js'
-import { pick } from '../data/values.js'
+import { map, pick } from '../data/values.js'
 
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -17,13 +18,19 @@ export const stepsIn = ({ entries }) =>
     .filter((step) => step?.after ?? step?.drop ?? step?.form)
 
 /**
+ * What the app gets back for these top-level values.
+ * @type {(values: Slices) => Dropped[]}
+ */
+export const droppedKeys = (values) => defaultsOf(map(values, forApp))
+
+/**
  * What the app gets back for edits and forms that are never sent.
  * @type {(steps: any[], state: Slices) => Dropped[]}
  */
 export const droppedOf = (steps, state) => {
   /** @param {string} key */
   const isEdited = (key) => steps.some(({ before, after }) => after && after[key] !== before[key])
-  const edited = defaultsOf(pick(state, Object.keys(state).filter(isEdited)))
+  const edited = droppedKeys(pick(state, Object.keys(state).filter(isEdited)))
   return [...edited, ...steps.flatMap(({ form }) => form?.dropped ?? [])]
 }
 

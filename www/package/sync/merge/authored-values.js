@@ -1,6 +1,8 @@
 // Hands a document's unsaved edits back to their author. An edit has only the characters that it
 // inserts, and the path of a moved item has a hash in place of its id. By the time that an edit
 // fails, its item may be gone. So the page notes both while it still shows the item.
+import { freeze } from '../../common/freeze.js'
+import { forApp } from '../../common/tables.js'
 import { idOf } from '../data/scope.js'
 import { describe, inserts, sourceOf } from './conflicts.js'
 import { isHidden, nameOf, readable } from './identity.js'
@@ -170,6 +172,6 @@ export class AuthoredValues {
   ofUnwritten({ before, after }) {
     return Object.keys({ ...before.doc, ...after.doc })
       .filter((key) => !Object.is(before.doc[key], after.doc[key]))
-      .map((key) => ({ path: ['doc', key], value: after.doc[key] }))
+      .map((key) => ({ path: ['doc', key], value: forApp(freeze(after.doc[key])) }))
   }
 }

@@ -3,11 +3,11 @@
 // A cell creates the cells of its children on demand, and builds a new immutable value only when
 // the value is read. So a change copies each list that it touches once, however many edits it has,
 // and visits only the items that it names.
-import { patchObject } from '../data/copies.js'
+import { patchObject, patchTable } from '../data/copies.js'
 import { keysOf } from '../../common/difference.js'
 import { spend } from '../../common/work.js'
 import { enter, enterItem, idName, isId, kindOf } from '../data/scope.js'
-import { isPlain, own, pick } from '../data/values.js'
+import { META, isPlain, own, pick } from '../data/values.js'
 import { fingerprint } from './identity.js'
 import { ItemList } from './item-list.js'
 import { editedList, openList, withPlacements } from './keyed-list.js'
@@ -59,6 +59,7 @@ export class Cell {
    */
   #dependents
   /** @type {string | undefined} */ #fingerprint
+  /** @type {boolean | undefined} */ #isBelowDocument
   /** @type {{ generation: number, isAttached: boolean } | undefined} */ #attachment
 
   /**
@@ -414,17 +415,30 @@ export class Cell {
     items.rebase(keys, placements)
   }
 
+  /**
+   * Only a document has tables, because a store's reducers need plain data.
+   * @returns {boolean}
+   */
+  get #isInDocument() {
+    const { parent } = this
+    if (!parent) return false
+    return (this.#isBelowDocument ??= parent.parent
+      ? parent.#isInDocument
+      : parent.scope.rule === META)
+  }
+
   /** @param {Map<string, Cell>} fields */
   #refreshObject(fields) {
     const all = [...fields]
     spend(100 + 50 * all.length)
-    this.#value = patchObject(
+    const patch = this.#isInDocument ? patchTable : patchObject
+    this.#value = patch(
       this.#value,
       all.map(([key, { value }]) => [key, value]),
     )
     const changed = all.filter(([key, { ids }]) => ids !== own(this.#ids, key))
     if (!this.#ids && changed.length === 0) return
-    const ids = patchObject(
+    const ids = patch(
       this.#ids ?? {},
       changed.map(([key, { ids }]) => [key, ids || undefined]),
     )

@@ -131,13 +131,15 @@ class Comparison {
 
   /** @type {(before: any, after: any, cell: Cell, scope: Scope) => void} */
   #compareObjects(before, after, cell, scope) {
-    const { removed, added } = checkedDifference(before, after)
+    const { removed, added, keepsOrder } = checkedDifference(before, after)
     const changed = new Set([...added.keys(), ...removed.keys()])
     for (const key of changed) {
       if (!isLocal(scope, key))
         this.compare(own(before, key), own(after, key), cell.field(key), enterShared(scope, key))
     }
-    const places = keyMoves(before, after, changed, scope)
+    // A key whose value was `undefined` has a place in the page, but not in the shared data.
+    const isInOrder = keepsOrder && ![...removed.values()].includes(undefined)
+    const places = isInOrder ? [] : keyMoves(before, after, changed, scope)
     if (places.length > 0) this.#edits.push({ op: 'keys', path: cell.path, places })
   }
 

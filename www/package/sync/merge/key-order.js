@@ -1,6 +1,7 @@
 // Shares the order of an object's keys. A new key goes last, so only another order needs an edit.
-import { keysOf } from '../../common/difference.js'
+import { countSame, keysOf } from '../../common/difference.js'
 import { placesOf } from '../data/order.js'
+import { isIndex } from '../data/rows.js'
 import { isLocal } from '../data/scope.js'
 import { META, isSameList, own } from '../data/values.js'
 
@@ -8,12 +9,6 @@ import { META, isSameList, own } from '../data/values.js'
 /** @import { Cell } from './cell.js' */
 /** @import { Draft } from './draft.js' */
 /** @import { Edit, Keys } from './operations.js' */
-
-/**
- * JavaScript lists such keys first, in ascending order.
- * @param {string} key
- */
-const isIndex = (key) => key[0] <= '9' && `${Number(key) >>> 0}` === key
 
 /**
  * The moves that give an object the order `wanted`, after the keys `added` have been appended to
@@ -46,6 +41,17 @@ export const keyMoves = (before, after, changed, scope) => {
   return movesTo(shared(kept), shared([...added]), shared(keys))
 }
 
+/**
+ * Two lists of keys, of whose common start and end only one key each is left. They need the same moves.
+ * @type {(a: string[], b: string[]) => string[][]}
+ */
+const aroundChanges = (a, b) => {
+  const shorter = Math.min(a.length, b.length)
+  const front = countSame(a, 0, b, 0, shorter, 1)
+  const back = countSame(a, a.length - 1, b, b.length - 1, shorter - front, -1)
+  return [a, b].map((keys) => keys.slice(Math.max(0, front - 1), keys.length - back + 1))
+}
+
 /** Makes an undo restore the order of each object whose keys a change has deleted or moved. */
 export class OrderInverses {
   /** @type {Map<Cell, { inverse: Keys, wanted: string[], deleted: string[] }>} */
@@ -75,9 +81,10 @@ export class OrderInverses {
 
   /** Fills in the places, once all edits are applied. */
   finish() {
-    for (const [{ value, isObject }, { inverse, wanted, deleted }] of this.#objects) {
+    for (const [{ value, isObject }, { inverse, wanted: all, deleted }] of this.#objects) {
+      const [wanted, keys] = aroundChanges(all, isObject ? keysOf(value) : [])
       const old = new Set(wanted)
-      const kept = isObject ? keysOf(value).filter((key) => old.has(key)) : []
+      const kept = keys.filter((key) => old.has(key))
       const restored = deleted.filter((key) => old.has(key) && own(value, key) === undefined)
       inverse.places = movesTo(kept, restored.reverse(), wanted)
     }

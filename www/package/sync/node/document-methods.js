@@ -3,14 +3,12 @@
 // need the method's code.
 import { rangesBetween, stepsOf } from '../../addons/text/ranges.js'
 import { fail } from '../../common/errors.js'
-import { differenceOf } from '../../common/difference.js'
-import { freeze } from '../../common/freeze.js'
 import { hostOf } from '../../common/host-of.js'
 import { claimsOf } from '../../common/login.js'
 import { checkFunction, describe, invalid } from '../../common/options.js'
 import { isServer } from '../../common/roles.js'
+import { originalOf } from '../../common/tables.js'
 import { CHANGE, asTypeError } from '../data/change.js'
-import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
 import { enter, toShared } from '../data/scope.js'
 import { META, isPlain, map, own } from '../data/values.js'
@@ -34,6 +32,7 @@ import { withReads, withoutStaleReads } from './stale-reads.js'
 /** @import { Slices } from '../data/values.js' */
 /** @import { Cell } from '../merge/cell.js' */
 /** @import { Edit } from '../merge/operations.js' */
+/** @import { AppStates } from './app-states.js' */
 /** @import { Model } from './node-options.js' */
 
 /** The user of all tabs of a cluster, and of a room without tokens. */
@@ -72,35 +71,12 @@ export const withUser = (performer, presumed) => ({
   user: `${performer.claims?.sub ?? presumed ?? ANONYMOUS}`,
 })
 
-/** Converts the states for a document's methods. The results are frozen, so all calls share them. */
-class MethodStates {
-  #converter
-  /** @type {Slices | undefined} The last result. Only what differs from it is converted. */
-  #last
-
-  /** @param {Model} model */
-  constructor({ parts }) {
-    this.#converter = new Converter(parts)
-  }
-
-  /** @type {(json: Slices) => Slices} */
-  fromJson(json) {
-    const { doc } = this.#converter.fromJson({ doc: json }, { doc: this.#last })
-    return (this.#last = freeze(doc, this.#last, differenceOf))
-  }
-
-  /** @type {(values: Slices) => Slices} */
-  toJson(values) {
-    return this.#converter.toJson({ doc: values }, { doc: this.#last }).doc
-  }
-}
-
 /**
  * A method's `this`: its node, with the app's state and the user.
- * @type {(node: Judge, converter: MethodStates, provisional: Slices) => Judge}
+ * @type {(node: Judge, converter: AppStates, provisional: Slices) => Judge}
  */
 const thisFor = (node, converter, provisional) => {
-  const read = () => converter.fromJson(provisional.doc)
+  const read = () => converter.read(provisional.doc)
   const members = {
     // A page that has not connected yet knows no claims.
     performer: withUser(node.performer, node.optimistic ? userOf(hostOf(node)) : null),
@@ -167,7 +143,7 @@ const editsFor = (model, state, json, seed) => {
  * @type {(
  *   node: Judge,
  *   model: Model,
- *   converter: MethodStates,
+ *   converter: AppStates,
  *   name: string,
  *   run: (self: Judge) => any,
  * ) => unknown}
@@ -178,7 +154,7 @@ const judgeMethod = (node, model, converter, name, run) => {
       const json = toShared(converter.toJson(doc), model.parts[0].scope)
       return run(thisFor(node, converter, { doc: json }))
     })
-  const current = node.getProvisionalState()
+  const current = originalOf(node.getProvisionalState())
   const rules = rulesBeyond(model.merge, current[META].merge.rules)
   const [stored, repair] = repairRoot(model, withRules(current, rules))
   const state = withDefaults(stored, model.defaults)
@@ -226,14 +202,14 @@ export const undeclared = (name, method) => {
 /**
  * Wraps a document's methods as methods of its node.
  * @param {Model} model
+ * @param {AppStates} converter
  * @param {() => Record<string, Callback> | undefined} current Returns the latest methods, which hot
  *   reloading may replace.
  * @returns {Record<string, Callback>}
  */
-export const nodeMethods = (model, current) => {
+export const nodeMethods = (model, converter, current) => {
   const methods = current() ?? {}
   if (!isPlain(methods)) throw invalid(`\`methods\` must be an object, and is ${describe(methods)}`)
-  const converter = new MethodStates(model)
   return map(methods, (method, name) => {
     if (name === 'dispatch')
       throw invalid('a document uses the name `dispatch`: rename that method')

@@ -3,12 +3,15 @@
 import { freeze } from '../../common/freeze.js'
 import { describe, invalid } from '../../common/options.js'
 import { internalsOf } from '../../common/source.js'
+import { tableFunctions } from '../../common/tables.js'
 import { asTypeError } from '../data/change.js'
 import { Converter } from '../data/converter.js'
-import { defaultsOf, withDefaults } from '../data/defaults.js'
+import { defaultsOf } from '../data/defaults.js'
 import { documentParts } from '../data/document-parts.js'
+import { TABLE_FUNCTIONS } from '../data/plain-values.js'
 import { toShared } from '../data/scope.js'
 import { getIn, isPlain, map, setIn } from '../data/values.js'
+import { AppStates } from './app-states.js'
 import { checkDocument, methodsOnlyOf } from './document-checks.js'
 import { guardKeys, nodeMethods, undeclared, withUser } from './document-methods.js'
 import { keepingKeys } from './kept-keys.js'
@@ -50,6 +53,7 @@ const keysOf = ({ initial = {}, merge = {} }, defaults) => [
  */
 export const documentModel = (rules, defaults) => {
   const { validate, migrate } = rules()
+  Object.assign(tableFunctions, TABLE_FUNCTIONS)
   /** @type {Model} */
   const model = {
     keys: [],
@@ -59,13 +63,17 @@ export const documentModel = (rules, defaults) => {
     accepts: () => false,
     encode: (action) => action,
     defaults: [],
-    root: { name: 'doc', read: (doc) => withDefaults(isPlain(doc) ? doc : {}, defaults()) },
+    root: {
+      name: 'doc',
+      read: (doc) => states.read(isPlain(doc) ? doc : {}, defaults()),
+    },
   }
+  const states = new AppStates(model)
   model.guard = guardKeys(model, () => methodsOnlyOf(rules()))
   return [
     model,
     {
-      methods: nodeMethods(model, () => rules().methods),
+      methods: nodeMethods(model, states, () => rules().methods),
       validate:
         validate &&
         (({ paths, ...rest }, state, performer, next, method) => {

@@ -1,6 +1,7 @@
 // How an undo history inverts and folds the changes of a document or store.
 import { withTraits } from '../../common/builtin.js'
 import { withoutCopy } from '../../common/listeners.js'
+import { isTable } from '../../common/tables.js'
 import { CHANGE, UNDO, hasEdits, jsonBytes } from '../data/change.js'
 import { foldUndos } from '../merge/fold-undos.js'
 import { undoOf } from '../merge/merge-state.js'
@@ -29,6 +30,7 @@ const sizes = new WeakMap()
  * @type {(json: object) => number}
  */
 const sizeOf = (json) => {
+  if (isTable(json)) return Infinity
   let size = 1
   for (const part of Array.isArray(json) ? json : Object.values(json)) {
     if (typeof part === 'object' && part) size += sizes.get(part) ?? sizeOf(part)

@@ -3,6 +3,7 @@
 import { fail } from '../../common/errors.js'
 import { hostOf } from '../../common/host-of.js'
 import { checkFunction, isMissing } from '../../common/options.js'
+import { originalOf } from '../../common/tables.js'
 import { CHANGE, asTypeError, hasEdits } from '../data/change.js'
 import { IMPORT, META, decode, isPlain, map, pick, setIn } from '../data/values.js'
 import { rulesToAdd, withRules } from '../merge/added-rules.js'
@@ -143,7 +144,7 @@ export const createJudge = (model, options) => {
   const judgeChange = (node, action) => {
     checkConverted(action, hasMigrate)
     const validates = validation && !node.optimistic
-    const current = validates ? node.getProvisionalState() : provisionalOf(node)
+    const current = validates ? originalOf(node.getProvisionalState()) : provisionalOf(node)
     const isServer = () => !node.optimistic && node.status().access === 'judge'
     const rules = action.isLoad
       ? undefined
@@ -181,7 +182,7 @@ export const createJudge = (model, options) => {
     const validates = validation && !isTrusted(node)
     if (result.type !== CHANGE || !result.edits)
       return (validates && validation.ofAction(node, decode(result), method)) || result
-    const state = validates ? node.getProvisionalState() : provisionalOf(node)
+    const state = validates ? originalOf(node.getProvisionalState()) : provisionalOf(node)
     /** @type {Slices | undefined} */
     let next
     const after = () => (next ??= applyEdits(state, result.edits))

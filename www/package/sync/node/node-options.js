@@ -9,7 +9,9 @@
 // - `missed`: old actions that a migration could not reduce, because their slice is no longer
 //   shared. They are reduced if a later version shares the slice again.
 import { withTraits } from '../../common/builtin.js'
+import { freeze } from '../../common/freeze.js'
 import { checkFunction } from '../../common/options.js'
+import { forApp, originalOf } from '../../common/tables.js'
 import { CHANGE, hasEdits } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { readParts, writeParts } from '../data/parts.js'
@@ -53,9 +55,9 @@ import { EFFECT, UNDECLARED, namesOf, toMarks } from './marks.js'
  * @property {import('../data/defaults.js').Defaults} [defaults] A document's defaults, which the
  *   page shows in place of missing values. A page with defaults sends no first values
  *   (first-values.js).
- * @property {{ name: string, read(value: Slices): Slices }} [root] Set for a document. The app sees
- *   only the contents of the path `name`, which starts as an empty object. `read` adds the
- *   defaults.
+ * @property {{ name: string, read(json: unknown): Slices }} [root] Set for a
+ *   document. The app sees only the contents of the path `name`, which starts as an empty object.
+ *   `read` returns them in the app's form, with the defaults.
  * @property {(runOn: (state: Slices) => unknown) => void} [onPredict] Called when a page predicts a
  *   document's method. `runOn` runs that call on another state, in the app's form.
  * @property {{
@@ -173,9 +175,10 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
    * The state as the app knows it: without bookkeeping, and with the defaults of unwritten paths.
    * @param {Slices} state
    */
-  const plain = ({ [META]: meta, ...json }) => {
+  const plain = (state) => {
+    const { [META]: meta, ...json } = originalOf(state)
+    if (root) return root.read(json[root.name])
     const slices = converter.stateFromJson(json)
-    if (root) return root.read(slices[root.name])
     const unwritten = synced.filter(({ name }) => meta?.unused.includes(name))
     const defaults = unwritten.length > 0 && page.defaults?.()
     return defaults ? writeParts(unwritten, slices, clone(readParts(unwritten, defaults))) : slices
@@ -247,7 +250,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       /** @param {Slices} state */
       mirror: (state) =>
         root
-          ? converter.toJson({ [root.name]: plain(state) })[root.name]
+          ? forApp(freeze(converter.toJson({ [root.name]: originalOf(plain(state)) })[root.name]))
           : setIn(state, [META, 'merge'], undefined),
       /** @param {Slices} seed The app's data, or a state that was mirrored. */
       seed({ [META]: meta, ...slices }) {

@@ -5,6 +5,7 @@
 // whole. A patch for something that no longer exists does nothing. Pages send only first values
 // as patches, and edits (merge/) after that. But older logs have patches for every change, so
 // `applyPatch` must never change its results.
+import { checkedDifference } from '../../common/difference.js'
 import { fail } from '../../common/errors.js'
 import { placesOf, reorder } from '../data/order.js'
 import {
@@ -64,11 +65,10 @@ export const replacement = (value, scope) =>
 
 /** @type {(before: Record<string, any>, after: Record<string, any>, scope: Scope) => Patch | undefined} */
 const diffObjects = (before, after, scope) => {
-  const changed = Object.keys(after).filter((key) => after[key] !== before[key])
-  const removed = Object.keys(before).filter((key) => !Object.hasOwn(after, key))
+  const { removed, added } = checkedDifference(before, after)
   /** @type {Record<string, Patch> | undefined} */
   let fields
-  for (const key of [...changed, ...removed]) {
+  for (const key of new Set([...added.keys(), ...removed.keys()])) {
     const patch = isLocal(scope, key)
       ? undefined
       : diff(own(before, key), own(after, key), enterShared(scope, key))

@@ -7,16 +7,19 @@
 //
 // Given the node's previous value, it visits only the parts of a large list or object that the node
 // or the store has replaced since.
-import { patchList, patchObject } from '../data/copies.js'
+import { patchList, patchObject, patchTable } from '../data/copies.js'
 import {
   LARGE,
   differenceOf,
+  keepsKeys,
   keysOf,
   remember,
   rememberKeys,
   scanLists,
   scanObjects,
 } from '../../common/difference.js'
+import { freezeShallowly, isFrozen } from '../../common/freeze.js'
+import { isTable } from '../../common/tables.js'
 import { enter, enterItem, idOf, isLocal, sharedKeys } from '../data/scope.js'
 import { clone, isContainer, isPlain, isSameKind, isSameList, own } from '../data/values.js'
 
@@ -44,7 +47,7 @@ import { clone, isContainer, isPlain, isSameKind, isSameList, own } from '../dat
  * @type {(next: object, scope: Scope, pass: Pass) => boolean}
  */
 const isShareable = (next, scope, pass) =>
-  pass.freezes && scope.local.length === 0 && Object.isFrozen(next)
+  pass.freezes && scope.local.length === 0 && isFrozen(next)
 
 /**
  * An object may have moved here from a list that has other local properties.
@@ -108,14 +111,14 @@ export const reconcile = (shown, next, scope, pass, previous) => {
   const old = isSameKind(next, shown)
     ? shown
     : withLocalOf(scope, movedHere(next, scope, pass) ?? cached, next)
-  if (cached && cached === old && (pass.rechecks <= 0 || Object.isFrozen(next))) return cached
+  if (cached && cached === old && (pass.rechecks <= 0 || isFrozen(next))) return cached
   if (!old && isShareable(next, scope, pass)) return next
   if (!isSameKind(next, previous)) previous = undefined
   const result = Array.isArray(next)
     ? reconcileList(old, next, scope, pass, previous)
     : (reconcileLarge(old, next, scope, pass, previous) ??
       reconcileObject(old, next, scope, pass, previous))
-  if (pass.freezes && result !== shown) Object.freeze(result)
+  if (pass.freezes && result !== shown) freezeShallowly(result)
   pass.cache.set(next, result)
   return result
 }
@@ -203,10 +206,11 @@ const reconcileLarge = (old, next, scope, pass, previous) => {
   const copy = old && takeCopy(pass, previous)
   if (!copy || !mayPatch(keysOf(next), scope)) return undefined
   const keys = keysOf(next)
-  const touched = [
+  const differences = [
     differenceOf(previous, next),
     (pass.freezes ? differenceOf : scanObjects)(copy, old),
-  ].flatMap(({ removed, added }) => [...removed.keys(), ...added.keys()])
+  ]
+  const touched = differences.flatMap(({ removed, added }) => [...removed.keys(), ...added.keys()])
   /** @type {[string, unknown][]} */
   const values = [...new Set(touched)].map((key) => [
     key,
@@ -220,9 +224,12 @@ const reconcileLarge = (old, next, scope, pass, previous) => {
     pass.copies?.set(next, copy)
   }
   const hasSameOrder = () =>
-    isSameList(keysOf(old), keys) || isSameList(sharedKeys(old, scope), keys)
+    differences.every(keepsKeys) ||
+    isSameList(keysOf(old), keys) ||
+    isSameList(sharedKeys(old, scope), keys)
   const isOld = values.every(([key, value]) => value === own(old, key))
-  return isOld && (pass.ignoresOrder || hasSameOrder()) ? old : patchObject(old, values, keys)
+  if (isOld && (pass.ignoresOrder || hasSameOrder())) return old
+  return (isTable(next) || isTable(old) ? patchTable : patchObject)(old, values, keys)
 }
 
 /**

@@ -1,6 +1,6 @@
 // The part of a replica that a bound text field uses. The field gets this object from
 // the node, because `conflux-wasm/text` is bundled without the merge engine.
-import { decodeKey, encodeKey } from '../data/converter.js'
+import { decodeKey, encodeKey } from '../data/map-keys.js'
 import { enter, idOf, isLocal, kindOf } from '../data/scope.js'
 import { sharedTextOf } from '../merge/text-history.js'
 import { baselineAt } from '../merge/text-writer.js'

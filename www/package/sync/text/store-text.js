@@ -5,6 +5,7 @@ import { isProduction } from '../../common/development.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
 import { badArgument, invalid } from '../../common/options.js'
 import { followNode, internalsOf, isShared, nodeOf, subscribeTo } from '../../common/source.js'
+import { copyWithParts, originalOf } from '../../common/tables.js'
 import { carryOver } from '../../addons/text/align.js'
 import { runsFrom } from '../../addons/text/ranges.js'
 import { withHistory } from '../../addons/text/spans.js'
@@ -109,7 +110,7 @@ export class StoreText {
   }
 
   get #state() {
-    return isShared(this.#store) ? this.#store.get() : this.#store.getState()
+    return isShared(this.#store) ? originalOf(this.#store.get()) : this.#store.getState()
   }
 
   get undo() {
@@ -234,8 +235,8 @@ export class StoreText {
   /** @type {(keys: Id[], text: string) => void} */
   #write([key, ...rest], text) {
     if (this.#set) return this.#set(text)
-    const changes = { [key]: withValue(this.#state[key], rest, text) }
-    if (isShared(this.#store)) this.#store.set(changes)
-    else this.#store.setState(changes)
+    const value = this.#state[key]
+    if (isShared(this.#store)) this.#store.set({ [key]: withValue(value, rest, text) })
+    else this.#store.setState({ [key]: withValue(value, rest, text, copyWithParts) })
   }
 }
