@@ -31,14 +31,14 @@ const LIMITS = [
   { name: "a room's document in total", limit: 285_000, files: (folder) => roomDownloads(folder) },
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: a document before its first paint`,
-    limit: MUTABLE.includes(entry) ? 19_750 : FIRST_PAINT,
+    limit: MUTABLE.includes(entry) ? 20_400 : FIRST_PAINT,
     code: documentPage(entry),
   })),
   ...FRAMEWORKS.map((entry) => {
     const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
     return {
       name: `${entry}: the same with avatars and cursors`,
-      limit: MUTABLE.includes(entry) ? 23_750 : 18_250,
+      limit: MUTABLE.includes(entry) ? 24_250 : 18_250,
       code: `${documentPage(entry)}\nexport { ${people} } from './${entry}.js'`,
     }
   }),
@@ -57,8 +57,8 @@ const LIMITS = [
   { name: 'text', limit: 15_400, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
-  { name: 'redux: the enhancer', limit: 67_750, code: `export { ${ENHANCER} } from './redux.js'` },
-  { name: 'zustand', limit: 63_250, code: "export { shared } from './zustand.js'" },
+  { name: 'redux: the enhancer', limit: 68_500, code: `export { ${ENHANCER} } from './redux.js'` },
+  { name: 'zustand', limit: 64_000, code: "export { shared } from './zustand.js'" },
 ]
 
 /** @param {import('esbuild').BuildOptions} options */

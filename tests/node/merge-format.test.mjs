@@ -150,3 +150,36 @@ it('stored edits of texts give the same histories, and evict the same ones', () 
     [{ revision: 3 }, 'k1361', { clock: 3003, size: 77_033 }],
   )
 })
+
+it('reduces a stored run of sets', () => {
+  const { reduce } = redux.sharedOptions({ sync: ['doc'] })
+  const byId = { a: { id: 'a', x: 0 }, b: { id: 'other', x: 0 }, c: { id: 'c', x: 0, y: 0 } }
+  const value = { list: [{ id: 1 }, { id: 2 }, { id: 3, done: false }], byId }
+  const edits = [
+    {
+      op: 'sets',
+      count: 3,
+      path: ['doc', 'list'],
+      steps: [[[1], [9], [3]], ['done']],
+      value: [true],
+      // That of a missing value.
+      expects: ['ztntfp'],
+    },
+    {
+      op: 'sets',
+      count: 3,
+      path: ['doc', 'byId'],
+      steps: [['a', 'b', 'c'], [null], ['x', 'x', 'y']],
+      value: [1, 2, null],
+    },
+    { op: 'sets', count: 1, path: ['doc', 'byId', 'c'], steps: [['x']] },
+  ]
+  const state = [{ isLoad: true, changes: { doc: { value } } }, { edits }].reduce(
+    (state, action) => reduce(state, { type: '@@conflux/change', ...action }),
+    reduce(),
+  )
+  assert.deepEqual(state.doc, {
+    list: [{ id: 1, done: true }, { id: 2 }, { id: 3, done: false }],
+    byId: { a: { id: 'a', x: 1 }, b: byId.b, c: { id: 'c', y: null } },
+  })
+})

@@ -43,6 +43,7 @@ const initial = { shapes: { a: 1, b: 2 }, likes: 0 }
 
 for (const [what, options, change] of [
   ['an order of keys', {}, { shapes: { b: 2, a: 1 } }],
+  ['a run of sets', {}, { shapes: { a: 1, b: 2, ...Array(40).fill(0) } }],
   ['an added rule', { merge: { likes: { kind: 'counter' } } }, { likes: 1 }],
 ])
   it(`${what} makes its page outdated`, async (t) => {

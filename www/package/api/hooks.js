@@ -1,6 +1,7 @@
 // Callbacks from the core (src/host/web/hooks.rs).
 import { asUnsent, fail, withApplied } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
+import { MAX_ACTION_BYTES } from '../common/limits.js'
 import { withBudget } from '../common/work.js'
 import { MIGRATE_OR_START_OVER, lacksField } from '../storage/owner.js'
 import { emit, emitPending, emitProvisional, notice, notifySubscribers } from './events.js'
@@ -42,7 +43,8 @@ export const createHooks = (context) => {
     if (context.node.optimistic) context.pacer.predictions++
     else if (limit) {
       const document = limit.begin(context.core.provisional(), context.performing?.[0])
-      return withBudget({ change: args.length, document }, run)
+      const most = context.options.maxActionBytes ?? MAX_ACTION_BYTES
+      return withBudget({ change: args.length, document, most }, run)
     }
     return run()
   }

@@ -15,7 +15,7 @@ export const COPIED = 16
 
 /** Global, because a server can run the reducer of another entry, which bundles its own copy. */
 const meter = /* @__PURE__ */ (() => {
-  const shared = /** @type {Record<symbol, { left: number }>} */ (globalThis)
+  const shared = /** @type {Record<symbol, { left: number, spare?: number }>} */ (globalThis)
   return (shared[Symbol.for('conflux.work')] ??= { left: Infinity })
 })()
 
@@ -30,15 +30,25 @@ export const spend = (units) => {
   if ((meter.left -= units) < 0) throw tooMuchWork()
 }
 
+/**
+ * Adds the budget for characters that a change has left out by a short form, up to that of the longest change.
+ * @param {number} characters
+ */
+export const allowFor = (characters) => {
+  meter.left += PER_CHANGE * Math.min(characters, meter.spare ?? 0)
+  meter.spare = 0
+}
+
 /** Whether the running step has used up its budget. */
 export const isOverBudget = () => meter.left < 0
 
 /**
- * Runs a step with the budget for a change and a document of these sizes.
- * @type {<T>(sizes: { change: number, document: number }, step: () => T) => T}
+ * Runs a step with the budget for a change and a document of these sizes. No change is longer than `most`.
+ * @type {<T>(sizes: { change: number, document: number, most?: number }, step: () => T) => T}
  */
-export const withBudget = ({ change, document }, step) => {
+export const withBudget = ({ change, document, most = 0 }, step) => {
   const outer = meter.left
+  meter.spare = Math.max(0, most - change)
   meter.left = BASE + PER_CHANGE * change + PER_DOCUMENT * document
   try {
     return step()

@@ -6,6 +6,7 @@ import { map } from '../sync/data/values.js'
 import { Cell } from '../sync/merge/cell.js'
 import { Draft } from '../sync/merge/draft.js'
 import { isHidden, readable } from '../sync/merge/identity.js'
+import { eachSet } from '../sync/merge/set-runs.js'
 import { provisionalOf } from '../sync/node/judge.js'
 import { isChange } from '../sync/node/node-options.js'
 import { changedPaths } from '../sync/patches/patch.js'
@@ -54,7 +55,7 @@ const pathsOfEdits = (edits, state) => {
   const draft = new Draft(state)
   /** @type {Map<Id, Id | undefined>} */
   const ids = new Map()
-  return edits.flatMap((edit) => {
+  return edits.flatMap(eachSet).flatMap((edit) => {
     const list = edit.op === 'add' && draft.find(edit.path)
     if (list) for (const [key, item] of edit.items) ids.set(key, idOf(item, list.scope))
     return targetsOf(edit).map((path) => {

@@ -66,6 +66,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/added-rules.test.mjs",
     "tests/node/large-changes.test.mjs",
     "tests/node/tables.test.mjs",
+    "tests/node/bulk-changes.test.mjs",
     "tests/node/document-update.test.mjs",
     "tests/node/late-setters.test.mjs",
     "tests/node/outline-checker.test.mjs",

@@ -24,7 +24,8 @@ export const withNote = (edit, cell) => {
  * @type {(edit: PackedEdit, isLate?: boolean) => PackedEdit}
  */
 export const withoutNote = (edit, isLate) => {
-  if (edit.op !== 'set' || edit.was === undefined) return edit
+  if ((edit.op !== 'set' && edit.op !== 'sets') || edit.was === undefined) return edit
   const { was, ...plain } = edit
-  return isLate ? { ...plain, expects: `${was}` } : plain
+  const expects = edit.op === 'sets' ? edit.was.map(String) : `${was}`
+  return /** @type {PackedEdit} */ (isLate ? { ...plain, expects } : plain)
 }

@@ -1,5 +1,6 @@
 // Checks a page's edits against the judge's state, and notes which of them no longer fit.
 import { fail } from '../../common/errors.js'
+import { allowFor } from '../../common/work.js'
 import { ADD, CHANGE, LOAD, UNDO } from '../data/change.js'
 import { RESERVED, appPathOf, enterItem, hasLocal, isId, isLocal } from '../data/scope.js'
 import { META, isPlain, own } from '../data/values.js'
@@ -14,6 +15,7 @@ import { requireWritten } from './merge-state.js'
 import { Editor } from './operations.js'
 import { fitPadding, isOnlyPadding } from './padding.js'
 import { joinRuns, splitRuns } from './runs.js'
+import { isRun, joinSets, savedBy } from './set-runs.js'
 import { hasTexts, textAfter } from './text-history.js'
 import { fitText, isTextEdit } from './text-judge.js'
 import { fitPlaces } from './undo-places.js'
@@ -28,7 +30,7 @@ import { sparingUnseen } from './unseen-moves.js'
 /** @import { TextEdit } from './text-history.js' */
 
 /**
- * A run of removals has one path, which the judge follows and may report for each item. Those
+ * A run has one path, which the judge follows and may report for each item. Those
  * copies may have so many characters, plus `MAX_GROWTH` times the length of the change.
  */
 const [MAX_COPIED, MAX_GROWTH] = [2 ** 23, 32]
@@ -71,53 +73,61 @@ const isIds = (ids, value, rules) => {
 /** @type {(list: unknown, isValid: (item: any) => boolean) => boolean} */
 const isListOf = (list, isValid) => Array.isArray(list) && list.length > 0 && list.every(isValid)
 
+/** @type {(path: any, parts: Part[]) => boolean} */
+const isPath = (path, parts) => {
+  if (!Array.isArray(path)) return false
+  if (!parts.some(({ name, isSynced }) => isSynced && name === path[0]))
+    throw fail('REJECTED', `\`${path[0]}\` is not in \`sync\``)
+  return path.every(isStep)
+}
+
+/**
+ * Unless a rule has a kind, some node may run a release that cannot reduce `delta` and `count`.
+ * @param {Rules} rules
+ */
+const hasKinds = (rules) => Object.values(rules).some(isPlain)
+
+/** @type {Record<string, (edit: any, rules: Rules, parts: Part[]) => boolean>} */
+const SHAPES = {
+  set: ({ ids, value }, rules) => isIds(ids, value, rules),
+  sets: isRun,
+  splice: ({ text, start, end }) =>
+    typeof text === 'string' && [start, end].every(Number.isInteger) && start >= 0 && start <= end,
+  delta: ({ delta }, rules) => hasKinds(rules) && isDelta(delta),
+  count: ({ from, to }, rules) =>
+    hasKinds(rules) && [from, to].every((n) => n === undefined || Number.isFinite(n)),
+  text: isTextEdit,
+  add: ({ items }, rules) =>
+    isListOf(
+      items,
+      (item) => item?.length > 1 && isId(item[0]) && isIds(item[2], item[1], rules),
+    ) && items.every(Array.isArray),
+  remove: ({ items }) => isListOf(items, (item) => Array.isArray(item) && isId(item[0])),
+  order: ({ places }) => isListOf(places, (place) => isListOf(place?.ids, isId)),
+  keys: ({ places }) =>
+    isListOf(places, (place) => isListOf(place?.ids, (key) => `${key}` === key)),
+  move: ({ to }, _, parts) => isPath(to, parts),
+}
+
 /** @type {(edit: any, parts: Part[], rules: Rules) => void} */
 const checkShape = (edit, parts, rules) => {
-  const hasKinds = () => Object.values(rules).some(isPlain)
-  /** @param {any} path */
-  const isPath = (path) => {
-    if (!Array.isArray(path)) return false
-    if (!parts.some(({ name, isSynced }) => isSynced && name === path[0]))
-      throw fail('REJECTED', `\`${path[0]}\` is not in \`sync\``)
-    return path.every(isStep)
-  }
-  /** @type {Record<string, () => boolean>} */
-  const shapes = {
-    set: () => isIds(edit.ids, edit.value, rules),
-    splice: () =>
-      typeof edit.text === 'string' &&
-      [edit.start, edit.end].every(Number.isInteger) &&
-      edit.start >= 0 &&
-      edit.start <= edit.end,
-    // Unless a rule has a kind, some node may run a release that cannot reduce `delta` and `count`.
-    delta: () => hasKinds() && isDelta(edit.delta),
-    count: () =>
-      hasKinds() && [edit.from, edit.to].every((n) => n === undefined || Number.isFinite(n)),
-    text: () => isTextEdit(edit),
-    add: () =>
-      isListOf(
-        edit.items,
-        (item) => item?.length > 1 && isId(item[0]) && isIds(item[2], item[1], rules),
-      ) && edit.items.every(Array.isArray),
-    remove: () => isListOf(edit.items, (item) => Array.isArray(item) && isId(item[0])),
-    order: () => isListOf(edit.places, (place) => isListOf(place?.ids, isId)),
-    keys: () => isListOf(edit.places, (place) => isListOf(place?.ids, (key) => `${key}` === key)),
-    move: () => isPath(edit.to),
-  }
-  if (!isPath(edit?.path) || !own(shapes, edit.op)?.())
+  if (!isPath(edit?.path, parts) || !own(SHAPES, edit.op)?.(edit, rules, parts))
     throw fail('REJECTED', 'a change has a malformed edit')
 }
 
 /** @param {PackedEdit[]} edits */
 const checkRuns = (edits) => {
-  let copied = 0
+  let [copied, saved] = [0, 0]
   for (const edit of edits)
     if (edit.op === 'remove') copied += edit.items.length * JSON.stringify(edit.path).length
+    else if (edit.op === 'sets') saved += savedBy(edit)
+  copied += saved
   if (copied > MAX_COPIED && copied > MAX_COPIED + MAX_GROWTH * JSON.stringify(edits).length)
     throw fail(
       'TOO_LARGE',
-      'a change removes too many items from a list with a very long path: remove fewer at a time',
+      'a change removes or edits too many items with a very long path: change fewer at a time',
     )
+  allowFor(saved)
 }
 
 /** @type {(edit: Edit, cell: Cell) => unknown} */
@@ -248,6 +258,8 @@ export const judgeEdits = (change, state, parts, options = {}) => {
   // A page's cached copy may be older than the value that a late edit replaces.
   const isLate = change.isLate && !wholeOf
   const split = splitRuns(edits.map((edit) => withoutNote(edit, isLate)))
+  if (edits.some(({ op }) => op === 'sets'))
+    for (const edit of split) checkShape(edit, parts, rules)
   const packed = joinRuns(isUndo ? fitPlaces(keepReferences(split, state), state) : split)
   const holds = Array.isArray(change.holds) && new Set(change.holds)
   const isCopy = [UNDO, LOAD, ADD].includes(label)
@@ -279,7 +291,7 @@ export const judgeEdits = (change, state, parts, options = {}) => {
     {
       type: CHANGE,
       label,
-      edits: [...first, ...(isRewritten ? joinRuns(judged) : packed)],
+      edits: [...first, ...joinSets(isRewritten ? joinRuns(judged) : packed)],
       ...reports,
     },
     draft,

@@ -18,7 +18,8 @@ import { judgeEdits } from './merge-judge.js'
 import { baseOf } from './merge-state.js'
 import { Editor, countEdit } from './operations.js'
 import { appendsNull } from './padding.js'
-import { joinRuns } from './runs.js'
+import { joinRuns, splitRuns } from './runs.js'
+import { eachSet, joinSets } from './set-runs.js'
 import { suggestRule } from './suggestions.js'
 import { editOfCurrent, typingIn } from './text-edits.js'
 import { hasTexts } from './text-history.js'
@@ -50,7 +51,9 @@ const bytesOf = (edits) => jsonBytes(joinRuns(edits))
 
 /** @param {PackedEdit[]} edits */
 export const pathsOf = (edits) =>
-  edits.flatMap((edit) => (edit.op === 'move' ? [edit.path, edit.to] : [edit.path]))
+  edits
+    .flatMap(eachSet)
+    .flatMap((edit) => (edit.op === 'move' ? [edit.path, edit.to] : [edit.path]))
 
 /**
  * Whether the node's result of an edit always equals the page's. A sum can differ by rounding, and a
@@ -140,6 +143,11 @@ export class MergeWriter {
    * @type {{ sent: string, judged?: string } | undefined}
    */
   #written
+  /**
+   * For each state on which a pending change was written, its edits as they were sent.
+   * @type {WeakMap<Slices, string>}
+   */
+  #fitting = new WeakMap()
   /** The page has had only exact edits since it took over a state. */
   #isExact = false
   /**
@@ -402,7 +410,7 @@ export class MergeWriter {
       return { sent, settle }
     })
     const names = [...new Set(pathsOf(edits).map(([name]) => `${name}`))]
-    const packed = joinRuns(prepared.map(({ sent }) => sent))
+    const packed = joinSets(joinRuns(prepared.map(({ sent }) => sent)))
     const onSettled = () => prepared.splice(0).forEach(({ settle }) => settle?.())
     this.#newest = state && { edits: packed, state }
     this.#settleNewest = onSettled
@@ -460,6 +468,7 @@ export class MergeWriter {
     if (written && written.sent === JSON.stringify(change.edits)) {
       const edits = change.edits.map((edit) => withoutNote(edit))
       written.judged = JSON.stringify(edits)
+      this.#fitting.set(state, written.sent)
       this.#predicted = { edits: change.edits, state }
       return [{ type: CHANGE, label: change.label, edits }, this.#draft]
     }
@@ -469,11 +478,26 @@ export class MergeWriter {
         op === 'splice' || op === 'delta' ? this.#longValues.find(path)?.latest : undefined,
     })
     const before = new Draft(state, this.#parts)
-    for (const edit of change.edits) this.authored?.notePending(edit, before)
+    for (const edit of splitRuns(change.edits)) this.authored?.notePending(edit, before)
     // Folding would lose the dropped parts without a report.
     if (!judged[0].dropped && !judged[0].missed && !judged[0].estimated)
       this.#predicted = { edits: change.edits, state }
     return judged
+  }
+
+  /**
+   * If this page has written a change on this state, returns what its own judge commits without
+   * applying it again.
+   * @type {(change: Change, state: Slices) => [Change, Draft] | undefined}
+   */
+  ownChange = ({ label, edits }, state) => {
+    const sent = this.#fitting.get(state)
+    if (sent === undefined || !this.#fitting.delete(state) || sent !== JSON.stringify(edits)) return
+    const draft = new Draft(state, this.#parts)
+    for (const edit of edits)
+      for (const [name] of edit.op === 'move' ? [edit.path, edit.to] : [edit.path])
+        draft.root(`${name}`)
+    return [{ type: CHANGE, label, edits: edits.map((edit) => withoutNote(edit)) }, draft]
   }
 
   /**

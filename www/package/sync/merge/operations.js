@@ -18,6 +18,7 @@ import { storeText, textAfter, withoutHistories } from './text-history.js'
 /** @import { Ids } from './cell.js' */
 /** @import { Draft, Miss } from './draft.js' */
 /** @import { Path } from './identity.js' */
+/** @import { Sets } from './set-runs.js' */
 /** @import { TextEdit } from './text-history.js' */
 /**
  * @typedef {{ after?: Id, before?: Id }} Place The neighbors of an item. Without `before`, the item
@@ -82,7 +83,7 @@ import { storeText, textAfter, withoutHistories } from './text-history.js'
  * @typedef {(SetEdit | Splice | Delta | Count | TextEdit | Add | Move | Order | Keys) & { isInferred?: true }} Edit
  *   `isInferred` is for the judge: see conflicts.js.
  */
-/** @typedef {Edit | Remove} PackedEdit See runs.js. */
+/** @typedef {Edit | Remove | Sets} PackedEdit See runs.js and set-runs.js. */
 /** @typedef {'applied' | Miss} Outcome */
 /** @typedef {(key: Id | undefined) => Cell | undefined} Finder */
 

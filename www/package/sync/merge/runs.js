@@ -1,4 +1,5 @@
 // Joins consecutive edits of one list, so that a change of many items names their path once.
+import { eachSet } from './set-runs.js'
 
 /** @import { Add, Edit, PackedEdit, Remove } from './operations.js' */
 
@@ -27,7 +28,7 @@ const asRun = (edit) => {
  * @type {(run: PackedEdit, front: Add['items'][], next: PackedEdit) => boolean}
  */
 const extend = (run, front, next) => {
-  if (!isSamePath(run.path, next.path)) return false
+  if ((next.op !== 'add' && next.op !== 'remove') || !isSamePath(run.path, next.path)) return false
   if (run.op === 'remove' && next.op === 'remove') return run.items.push(...next.items) > 0
   if (run.op !== 'add' || next.op !== 'add' || run.isGuarded !== next.isGuarded) return false
   if (next.after === run.items[run.items.length - 1][0] && next.before === run.before)
@@ -50,15 +51,13 @@ export const joinRuns = (edits) => {
 }
 
 /**
- * The edits with each removal on its own.
+ * The edits with each removal and each `set` on its own.
  * @type {(edits: PackedEdit[]) => Edit[]}
  */
 export const splitRuns = (edits) =>
-  edits.flatMap((edit) =>
-    edit.op === 'remove'
-      ? edit.items.map(
-          ([key, expects]) =>
-            /** @type {Edit} */ ({ op: 'set', path: [...edit.path, [key]], expects }),
-        )
-      : [edit],
-  )
+  edits.flatMap((edit) => {
+    if (edit.op !== 'remove') return /** @type {Edit[]} */ (eachSet(edit))
+    return edit.items.map(
+      ([key, expects]) => /** @type {Edit} */ ({ op: 'set', path: [...edit.path, [key]], expects }),
+    )
+  })

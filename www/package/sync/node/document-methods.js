@@ -20,6 +20,7 @@ import { editsTo } from '../merge/merge-state.js'
 import { neededDefaults, pathsOf } from '../merge/merge-writer.js'
 import { Editor } from '../merge/operations.js'
 import { joinRuns, splitRuns } from '../merge/runs.js'
+import { joinSets } from '../merge/set-runs.js'
 import { editOfCurrent, hasTooManySteps, setsText } from '../merge/text-edits.js'
 import { repairRoot } from './judge.js'
 import { UNDECLARED, hasMark } from './marks.js'
@@ -175,7 +176,7 @@ const judgeMethod = (node, model, converter, name, run) => {
     type: CHANGE,
     label: name,
     method: name,
-    edits: [...repair, ...first, ...joinRuns(edits)],
+    edits: [...repair, ...first, ...joinSets(joinRuns(edits))],
     ...(rules && { rules }),
   }
 }

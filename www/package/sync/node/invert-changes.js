@@ -5,6 +5,7 @@ import { isTable } from '../../common/tables.js'
 import { CHANGE, UNDO, hasEdits, jsonBytes } from '../data/change.js'
 import { foldUndos } from '../merge/fold-undos.js'
 import { undoOf } from '../merge/merge-state.js'
+import { joinSets } from '../merge/set-runs.js'
 import { splitUndo } from '../merge/split-undo.js'
 import { textEditsIn } from '../merge/text-edits.js'
 import { TextUndo } from '../merge/text-undo.js'
@@ -55,7 +56,8 @@ const createInverter = (committed) => {
     mark([, [change]], ids, maxBytes) {
       // The names of further neighbors must not make an undo too large.
       const isLarge = change.label === UNDO && jsonBytes(change) > maxBytes / 2
-      return [{ ...change, ...ids, ...(isLarge && { edits: withoutNeighbors(change.edits) }) }]
+      const edits = /** @type {any[]} */ (isLarge ? withoutNeighbors(change.edits) : change.edits)
+      return [{ ...change, ...ids, edits: joinSets(edits) }]
     },
     split([, [undo]], state, maxBytes) {
       const edits = /** @type {any[]} */ (withoutNeighbors(undo.edits))

@@ -19,9 +19,10 @@ import { createValidation, isTrusted } from './validation.js'
 /** @import { SharingOptions } from '../../types/stores.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { MergeWriter } from '../merge/merge-writer.js' */
-/** @import { Edit } from '../merge/operations.js' */
+/** @import { Edit, PackedEdit } from '../merge/operations.js' */
 /** @import { Enforced } from './marks.js' */
 /** @import { Model } from './node-options.js' */
+/** @typedef {ReturnType<MergeWriter['ownChange']>} Own */
 /**
  * @typedef {{ change: Action, names: string[], after: () => Slices }} Judged What to commit, the
  *   paths of `sync` that it touches, and the state after it.
@@ -86,7 +87,8 @@ const judgeLoad = ({ parts, root }, action, state) => {
  */
 const withFormat = (action) =>
   hasEdits(action) &&
-  (action.rules || action.edits.some((/** @type {Edit} */ it) => it.op === 'keys'))
+  (action.rules ||
+    action.edits.some((/** @type {PackedEdit} */ { op }) => op === 'keys' || op === 'sets'))
     ? { [META]: 2, ...action }
     : action
 
@@ -98,6 +100,7 @@ const withFormat = (action) =>
  *   hasMigrate: boolean,
  *   plain: (state: Slices) => Slices,
  *   predict?: MergeWriter['predict'],
+ *   ownChange?: MergeWriter['ownChange'],
  * }} options
  */
 export const createJudge = (model, options) => {
@@ -122,15 +125,17 @@ export const createJudge = (model, options) => {
     return { type: IMPORT, payload: pick(encoded.payload, keys) }
   }
 
-  /** @type {(node: Judge, action: any, state: Slices, repair: Edit[]) => Judged} */
-  const judgeMerge = (node, action, state, repair) => {
+  /** @type {(node: Judge, action: any, state: Slices, repair: Edit[], own?: Own) => Judged} */
+  const judgeMerge = (node, action, state, repair, own) => {
     const old =
       action.edits === undefined &&
       model.convertChange?.(action, state, model.parts, node.performId)
     const judge = (node.optimistic && predict) || judgeEdits
-    const [change, draft] = judge(old || action, state, model.parts, {
-      isDocument: Boolean(model.root),
-    })
+    const [change, draft] =
+      own ??
+      judge(old || action, state, model.parts, {
+        isDocument: Boolean(model.root),
+      })
     if (model.root && !draft.root(model.root.name).isObject) throw notAnObject()
     change.edits.unshift(...repair)
     if (old && old.dropped) change.dropped = old.dropped
@@ -140,8 +145,8 @@ export const createJudge = (model, options) => {
     return { change, names: draft.names, after: () => (after ??= applyEdits(state, change.edits)) }
   }
 
-  /** @type {(node: Judge, action: Action) => unknown} */
-  const judgeChange = (node, action) => {
+  /** @type {(node: Judge, action: Action, own?: Own) => unknown} */
+  const judgeChange = (node, action, own) => {
     checkConverted(action, hasMigrate)
     const validates = validation && !node.optimistic
     const current = validates ? originalOf(node.getProvisionalState()) : provisionalOf(node)
@@ -152,7 +157,7 @@ export const createJudge = (model, options) => {
     const [state, repair] = repairRoot(model, withRules(current, rules))
     const judged = action.isLoad
       ? judgeLoad(model, action, state)
-      : judgeMerge(node, model.guard?.admit(action) ?? action, state, repair)
+      : judgeMerge(node, model.guard?.admit(action) ?? action, state, repair, own)
     if (judged && rules) judged.change.rules = rules
     if (judged) model.guard?.check(state, judged.after)
     if (!judged || node.optimistic) return judged?.change
@@ -202,6 +207,10 @@ export const createJudge = (model, options) => {
       return fail('REJECTED', `${action.label} changes a path that is not in \`sync\``)
     if (node.optimistic) return judgeChange(node, action)
     const where = { room: node.room, state: provisionalOf(node) }
+    // Its page's predicted inverse is the real one, so none needs remembering.
+    const own =
+      !action.rules && !action.defaults && options.ownChange?.(Object(action), where.state)
+    if (own) return judgeChange(node, action, own)
     return inverses.judge(action, where, (change) => judgeChange(node, change))
   }
 

@@ -7,6 +7,7 @@ import { UNDO } from '../data/change.js'
 import { cannotSync, enter, enterItem, isLocal, kindOf } from '../data/scope.js'
 import { MAX_DEPTH, isContainer, isPlain } from '../data/values.js'
 import { Draft } from '../merge/draft.js'
+import { eachSet } from '../merge/set-runs.js'
 
 /** @import { Part } from '../data/parts.js' */
 /** @import { Kind, Scope } from '../data/scope.js' */
@@ -59,7 +60,7 @@ export const checkWritten = ({ label, edits = [] }, parts, after) => {
   if (label === UNDO) return
   /** @type {Draft | undefined} */
   let draft
-  for (const { op, path, value, items } of edits) {
+  for (const { op, path, value, items } of edits.flatMap(eachSet)) {
     let scope = parts.find(({ name }) => name === path[0])?.scope
     for (let i = 1; scope && i < path.length; i++) {
       const step = path[i]

@@ -101,6 +101,7 @@ export const reduceChange = (state, change) => {
  *   defaults?: () => Slices,
  *   constants?: Slices,
  *   predict?: MergeWriter['predict'],
+ *   ownChange?: MergeWriter['ownChange'],
  *   reduced?: MergeWriter['reduced'],
  *   flush?: () => void,
  *   texts?: unknown,
@@ -201,6 +202,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
     hasMigrate: Boolean(migrate),
     plain,
     predict: page.predict,
+    ownChange: page.ownChange,
   })
   if (model.merge && !validate) withTraits(methods.dispatch, { isOwn: hasEdits })
   /**

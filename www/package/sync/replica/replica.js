@@ -13,6 +13,7 @@ import { invalid } from '../../common/options.js'
 import { ADD, CHANGE, LOAD } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { getIn, isContainer } from '../data/values.js'
+import { eachSet } from '../merge/set-runs.js'
 import { decodeAction, nodeOptions } from '../node/node-options.js'
 import { changeMigrator } from './load-migration.js'
 import { departedItems, reconcile } from './reconcile.js'
@@ -147,6 +148,7 @@ export class Replica {
     const page = {
       defaults: layout.defaults,
       predict: sender.writer.predict,
+      ownChange: sender.writer.ownChange,
       reduced: sender.writer.reduced,
       flush: queue.flush,
       texts: model.merge && new TextAccess(this),
@@ -277,7 +279,9 @@ export class Replica {
   reject(action, error) {
     this.onlyOwn = null
     if (action.type === CHANGE && !action.estimated)
-      this.sender.writer.fields?.noteRollback(action.dropped ?? action.edits ?? [])
+      this.sender.writer.fields?.noteRollback(
+        action.dropped ?? action.edits?.flatMap(eachSet) ?? [],
+      )
     call(this.layout.rejected, action, error)
   }
 

@@ -7,6 +7,7 @@ import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { META, pick } from '../data/values.js'
 import { MergeWriter } from '../merge/merge-writer.js'
+import { eachSet } from '../merge/set-runs.js'
 import { replacement } from '../patches/patch.js'
 import { FirstValues } from './first-values.js'
 import { Gesture, watchForDrags } from './gestures.js'
@@ -27,7 +28,8 @@ const settleOnce = (pending, committed) => {
 }
 
 /** @param {any} committed */
-const isAllDropped = (committed) => committed?.dropped?.length >= committed?.edits?.length
+const isAllDropped = (committed) =>
+  committed?.dropped && committed.dropped.length >= committed.edits?.flatMap(eachSet).length
 
 export class Sender {
   #replica
