@@ -67,9 +67,13 @@ export const HEAVY = {
     'records',
     repeat((i) => [set(data(['r1'], 'x'), i), counts(data())]),
   ],
-  'copies an object after each edit': [
+  'copies the keys of an object after each edit': [
     'map',
-    repeat((i) => [set(data('r1', 'x'), i), counts(data())]),
+    repeat((i) => [set(data(`new${i}`), i), counts(data())]),
+  ],
+  'sorts the keys of an object after each edit': [
+    'map',
+    repeat((i) => [set(data(`${1e6 - i}`), i), counts(data())]),
   ],
   'compares an object with an empty one': ['map', repeat(() => [set(data(), {}, MISMATCH)])],
   'reports a list as overwritten': ['records', repeat((i) => [set(data(), i, { seen: 'other' })])],

@@ -3,7 +3,7 @@
 import { decodeArgs, encodeArgs, withNulls } from '../common/args.js'
 import { traitsOf } from '../common/builtin.js'
 import { isProduction, skipsGuards } from '../common/development.js'
-import { differenceOf } from '../common/difference.js'
+import { largeDifference } from '../common/difference.js'
 import { fail } from '../common/errors.js'
 import { freeze } from '../common/freeze.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
@@ -289,7 +289,7 @@ export class Machine {
    */
   copy(state) {
     if (this.#freezes)
-      return forApp((this.#lastFrozen = freeze(state, this.#lastFrozen, differenceOf)))
+      return forApp((this.#lastFrozen = freeze(state, this.#lastFrozen, largeDifference)))
     const copy = this.#frozenCopies?.get(state)
     // `get` may have detected a mutation.
     return this.#frozenCopies ? copy : state

@@ -72,8 +72,9 @@ export class RecordIndex {
     const isRemoval = record === undefined
     if (!Array.isArray(value))
       return withParts(value, isRemoval ? [id] : [], isRemoval ? [] : [[id, record]])
-    const index = value.indexOf(this.#records.get(id))
-    return isRemoval ? value.toSpliced(index, 1) : value.with(index, record)
+    const copy = [...value]
+    copy.splice(value.indexOf(this.#records.get(id)), 1, ...(isRemoval ? [] : [record]))
+    return copy
   }
 
   /** @type {(record: any, key: unknown) => unknown} */

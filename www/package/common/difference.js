@@ -74,9 +74,11 @@ export const countSame = (a, i, b, j, most, step) => {
 
 /**
  * Like `differenceOf` for lists, but always scans.
- * @type {(before: readonly unknown[], after: readonly unknown[]) => Difference<number>}
+ * @type {(first: readonly unknown[], second: readonly unknown[]) => Difference<number>}
  */
-export const scanLists = (before, after) => {
+export const scanLists = (first, second) => {
+  // V8 copies a frozen list ten times as fast as a loop reads it.
+  const [before, after] = [[...first], [...second]]
   const [removed, added] = [new Map(), new Map()]
   const shorter = Math.min(before.length, after.length)
   const front = countSame(before, 0, after, 0, shorter, 1)
@@ -137,6 +139,15 @@ export const differenceOf = (before, after) => {
   remember(before, after, difference)
   return difference
 }
+
+/**
+ * Like `differenceOf`, but returns nothing for a small value, whose parts are quicker to visit.
+ * @type {(before: any, after: any) => Difference | undefined}
+ */
+export const largeDifference = (before, after) =>
+  (Array.isArray(before) ? before : keysOf(before)).length < LARGE
+    ? undefined
+    : differenceOf(before, after)
 
 /**
  * Whether two objects are known to have the same keys, in the same order.

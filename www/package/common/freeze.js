@@ -2,7 +2,7 @@
 import { globalMap } from './global-map.js'
 import { isTable, rowsOf, tables } from './tables.js'
 
-/** @import { differenceOf } from './difference.js' */
+/** @import { largeDifference } from './difference.js' */
 
 /**
  * The objects whose parts are frozen too. `Object.isFrozen` does not tell that, and is slow for a
@@ -51,10 +51,13 @@ export const markFrozen = (value) => {
   return value
 }
 
+/** @param {any} part */
+const needsVisit = (part) => typeof part === 'object' && frozen.get(part) !== false
+
 /**
  * Freezes lists, plain objects, dates, maps and sets, and returns the value. With `compare`, it skips
  * the parts that the value shares with `previous`.
- * @type {<Value>(value: Value, previous?: any, compare?: typeof differenceOf) => Value}
+ * @type {<Value>(value: Value, previous?: any, compare?: typeof largeDifference) => Value}
  */
 export const freeze = (value, previous, compare) => {
   /** @type {{ next: any, old?: any, outer?: any }[]} `old` is the value that `next` replaces. */
@@ -76,16 +79,14 @@ export const freeze = (value, previous, compare) => {
       continue
     // A table in a skipped part would go unnoticed.
     const canSkip = frozen.get(tables.get(old)?.chunks ?? old) === false && !isCollection
-    if (compare && canSkip && Object.getPrototypeOf(old) === prototype) {
-      for (const [key, part] of compare(old, next).added)
-        stack.push({ next: part, old: old[key], outer })
-    } else if (isIterable) {
-      for (const part of next.values())
-        if (typeof part === 'object' && frozen.get(part) !== false)
-          stack.push({ next: part, outer })
+    const difference = canSkip && Object.getPrototypeOf(old) === prototype && compare?.(old, next)
+    if (difference) {
+      for (const [key, part] of difference.added) stack.push({ next: part, old: old[key], outer })
+    } else if (isCollection) {
+      for (const part of next.values()) if (needsVisit(part)) stack.push({ next: part, outer })
     } else {
-      for (const key of Object.keys(next))
-        if (typeof next[key] === 'object') stack.push({ next: next[key], old: old?.[key], outer })
+      for (const key of isIterable ? next.keys() : Object.keys(next))
+        if (needsVisit(next[key])) stack.push({ next: next[key], old: old?.[key], outer })
     }
     markFrozen(next)
   }

@@ -1,7 +1,7 @@
 // Updates the branches to a state that did not come from their own mutations, for example after a
 // remote change. Each branch stays with its object, also if that leaves the document and returns.
 import { rowsOf } from '../../common/tables.js'
-import { isSameList, map, own, pick } from '../../sync/data/values.js'
+import { changedIndexes, isSameList, map, own, pick } from '../../sync/data/values.js'
 import { findMoved, matchParts, recordsById } from '../../sync/data/item-identity.js'
 import { Branch, KEYS, dataOf, partOf } from '../../sync/data/branch.js'
 
@@ -15,14 +15,15 @@ const compare = (before, after, isAll) => {
     const changed = [...new Set([...added.keys(), ...removed.keys()])]
     return { changed, hasSameKeys: 2 * changed.length === added.size + removed.size, keepsOrder }
   }
-  const isList = Array.isArray(after)
-  const [old, keys] = isList ? [before, after] : [Object.keys(before), Object.keys(after)]
-  const changed = []
-  for (const key of isList
-    ? (old.length > keys.length ? old : keys).keys()
-    : new Set([...old, ...keys]))
-    if (isAll || !Object.is(before[key], after[key])) changed.push(key)
-  return { changed, hasSameKeys: isList ? old.length === keys.length : isSameList(old, keys) }
+  if (Array.isArray(after)) {
+    const longer = before.length > after.length ? before : after
+    const changed = isAll ? [...longer.keys()] : changedIndexes(before, after)
+    return { changed, hasSameKeys: before.length === after.length }
+  }
+  const [old, keys] = [Object.keys(before), Object.keys(after)]
+  const all = [...new Set([...old, ...keys])]
+  const changed = all.filter((key) => isAll || !Object.is(before[key], after[key]))
+  return { changed, hasSameKeys: isSameList(old, keys) }
 }
 
 export class BranchUpdates {

@@ -2,7 +2,7 @@
 // so every binding asks here. As in the engine, the `merge` rule of a list names its items' id.
 import { DOCUMENT, internalsOf } from '../../common/source.js'
 import { enter, idName, kindOf, patternsOf, scopeAt } from './scope.js'
-import { groupBy, isContainer, isSameKind } from './values.js'
+import { changedIndexes, groupBy, isContainer, isSameKind } from './values.js'
 import { pairByUniqueValue } from './unique-values.js'
 
 /** @import { Scope } from './scope.js' */
@@ -58,9 +58,8 @@ const pairEdited = (before, after, list) => {
  */
 const matchItems = (before, after, list) => {
   const sources = new Map()
-  let [old, now] = [before, after].map((items) =>
-    [...items.keys()].filter((i) => !Object.is(before[i], after[i])),
-  )
+  const changed = changedIndexes(before, after)
+  let [old, now] = [before, after].map(({ length }) => changed.filter((i) => i < length))
   if (old.length === 0) return sources
   /** @type {((item: unknown) => unknown)[]} */
   const keys = [(item) => (isContainer(item) ? item : undefined), (item) => itemId(item, list)]

@@ -3,7 +3,7 @@
 // A table's object or `Map` is built when the app first reads it: an object that has a table in it becomes a
 // copy with a getter. A value that the app makes of such an object becomes a table again, and keeps its
 // identity for the app.
-import { differenceOf, keysOf } from '../../common/difference.js'
+import { differenceOf, keysOf, largeDifference } from '../../common/difference.js'
 import { freeze, holdsTable, markFrozen } from '../../common/freeze.js'
 import { globalMap } from '../../common/global-map.js'
 import { originals, tables } from '../../common/tables.js'
@@ -115,7 +115,7 @@ export const withTables = (value, current, convert = withTables) => {
  */
 const fromApp = (value, current) => {
   const result = withTables(value, current, fromApp)
-  if (result === value || !holdsTable(freeze(result, current, differenceOf))) return value
+  if (result === value || !holdsTable(freeze(result, current, largeDifference))) return value
   pair(result, value)
   return result
 }

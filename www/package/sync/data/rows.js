@@ -6,6 +6,7 @@
 //     slots     a: 0, b: 1, ... x: 256, y: 257       shared by all versions, and only grows
 //     before    [ [A, B, ...], [X, Y ] ]
 //     after     [  the same  , [X, Y'] ]
+import { spend } from '../../common/work.js'
 import { isSameList } from './values.js'
 
 /** @import { Difference } from '../../common/difference.js' */
@@ -25,6 +26,7 @@ const rankOf = (key) => (isIndex(key) ? Number(key) : 2 ** 32)
 
 /** @type {(keys: string[], gone: Set<string>, come: Set<string>) => string[]} */
 const nextKeys = (keys, gone, come) => {
+  spend(keys.length * (gone.size > 1 ? 4 : Math.min(1, gone.size + come.size)))
   const [only] = gone
   if (gone.size === 1) keys = keys.toSpliced(keys.indexOf(only), 1)
   if (gone.size > 1) keys = keys.filter((key) => !gone.has(key))
@@ -32,6 +34,7 @@ const nextKeys = (keys, gone, come) => {
   const all = keys.concat([...come])
   const end = all.slice(-come.size - 1).map(rankOf)
   const isSorted = end.every((rank, i) => i === 0 || end[i - 1] <= rank)
+  if (!isSorted) spend(20 * all.length)
   return isSorted ? all : all.sort((a, b) => rankOf(a) - rankOf(b))
 }
 
@@ -54,6 +57,7 @@ export class Rows {
         keys.filter((_, i) => values[i] !== undefined),
         values.filter((value) => value !== undefined),
       )
+    spend(20 * keys.length)
     const byKey = new Map()
     const chunks = []
     for (let slot = 0; slot < keys.length; slot++) byKey.set(keys[slot], slot)
@@ -86,6 +90,7 @@ export class Rows {
    */
   with(changes, order) {
     const { slots } = this
+    spend(CHUNK + this.chunks.length)
     const chunks = [...this.chunks]
     const [gone, come] = [new Set(), new Set()]
     for (const [key, value] of changes) {

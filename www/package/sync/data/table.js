@@ -3,7 +3,6 @@
 // that would visit every key asks for the rows. The app never gets a table: see plain-values.js.
 import { keysOf } from '../../common/difference.js'
 import { rowsOf, tables, twins } from '../../common/tables.js'
-import { spend } from '../../common/work.js'
 import { decodeKey, encodeKey } from './map-keys.js'
 import { Rows } from './rows.js'
 import { isId } from './scope.js'
@@ -78,7 +77,6 @@ export const toRows = (value) => {
   /** @type {any[]} */
   const keys = isMap ? [...value.keys()] : keysOf(value)
   if (isMap && !keys.every(isId)) return undefined
-  spend(20 * keys.length)
   const rows = isMap
     ? Rows.from(keys.map(encodeKey), [...value.values()])
     : Rows.from(
@@ -103,6 +101,5 @@ export const withRows = (value, changes, order) => {
     changes.map(([key, part]) => [keyOf(key), part]),
     order,
   )
-  spend(500 + rows.keys.length * (next.keys === rows.keys ? 0.01 : 2))
   return tableOf(next, isMap)
 }

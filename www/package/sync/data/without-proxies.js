@@ -3,7 +3,7 @@ import { isDeeplyFrozen } from '../../common/freeze.js'
 import { isTable } from '../../common/tables.js'
 import { MAX_DEPTH, isContainer, isSameKind, map } from './values.js'
 
-/** @import { differenceOf } from '../../common/difference.js' */
+/** @import { largeDifference } from '../../common/difference.js' */
 
 /**
  * Under this key, our proxies have a function that returns their plain data. It is a function
@@ -43,7 +43,7 @@ export const toData = (value, above = []) => {
 /**
  * Replaces our proxies, and the reactive objects of frameworks, with their current data. `current` is
  * the value that is being replaced. With `compare`, the parts that `value` shares with it are skipped.
- * @type {(value: any, current?: any, compare?: typeof differenceOf, above?: unknown[]) => any}
+ * @type {(value: any, current?: any, compare?: typeof largeDifference, above?: unknown[]) => any}
  */
 export const withoutProxies = (value, current, compare, above = []) => {
   if (typeof value !== 'object' || !value || isDeeplyFrozen(value) || isTable(value)) return value
@@ -66,7 +66,7 @@ export const withoutProxies = (value, current, compare, above = []) => {
   if (isReactive(value)) return toData(value)
   const [old, path] = [isSameKind(value, current) ? current : undefined, [...above, value]]
   let result = value
-  for (const [key, part] of (old && compare?.(old, value).added) ?? Object.entries(value)) {
+  for (const [key, part] of (old && compare?.(old, value)?.added) ?? Object.entries(value)) {
     const data = withoutProxies(part, old?.[key], compare, path)
     if (Object.is(data, part)) continue
     if (result === value) result = Array.isArray(value) ? [...value] : { ...value }

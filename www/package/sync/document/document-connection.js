@@ -3,7 +3,7 @@
 import { afterEachInput } from '../../addons/text/field-input.js'
 import { HEAD_START } from '../../common/channel.js'
 import { isDevelopment } from '../../common/development.js'
-import { differenceOf } from '../../common/difference.js'
+import { largeDifference } from '../../common/difference.js'
 import { withApplied } from '../../common/errors.js'
 import { freeze } from '../../common/freeze.js'
 import { loginStamp } from '../../common/login.js'
@@ -149,7 +149,7 @@ export class DocumentConnection {
    * Lets `set` skip unchanged data. It gets the function here to keep it out of the code that loads
    * before the first paint, when there is little data to skip.
    */
-  compare = differenceOf
+  compare = largeDifference
   /** For the setters of hooks, which get it here for the same reason. */
   lateValue = lateValue.bind(undefined, this)
 
@@ -416,7 +416,7 @@ export class DocumentConnection {
     if (replica.sender.writer.isLevel(stored, 'doc', shown)) return [{ doc: shown }, stored]
     const state = withDefaults(stored, model.defaults)
     // The page then shows the node's own objects, and needs no copies.
-    this.#stored = freeze(state.doc, this.#stored, differenceOf)
+    this.#stored = freeze(state.doc, this.#stored, largeDifference)
     return [{ doc: replica.reconcile(model.parts[0], shown, state) }, stored]
   }
 
@@ -432,7 +432,7 @@ export class DocumentConnection {
     // Until a rendered view ends, the node provides only the keys that the server has not rendered.
     else if (view && !this.#fetched && this.host.status.hasState) kept = [...view.keys]
     else return
-    const take = () => freeze(replica.take().doc, document.state, differenceOf)
+    const take = () => freeze(replica.take().doc, document.state, largeDifference)
     const show = () => document.show(() => ({ ...take(), ...pick(document.state, kept) }))
     const isOwn = this.#isRefreshing && replica.commits.length === 0
     if (document.status.hasState) this.showing = isOwn ? 'own' : 'remote'
@@ -459,7 +459,7 @@ export class DocumentConnection {
     if (this.#committed?.stored === stored && this.#committed?.initial === initial)
       return this.#committed.state
     const plain = { ...initial, ...Object(originalOf(this.host.machine.hooks.plain?.(stored))) }
-    const state = freeze(plain, this.#committed?.state, differenceOf)
+    const state = freeze(plain, this.#committed?.state, largeDifference)
     this.#committed = { stored, initial, state }
     return state
   }

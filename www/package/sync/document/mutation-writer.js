@@ -1,6 +1,7 @@
 // Saves the mutations of Vue's and Svelte's `useShared`, and keeps a loop of them linear. Each new
 // version of a list is a copy of it, so a handler's later writes are only staged: the document
 // builds one version for all of them when somebody reads its state, or at the end of the handler.
+import { freeze } from '../../common/freeze.js'
 import { MAX_ACTION_BYTES } from '../../common/limits.js'
 import { internalsOf } from '../../common/source.js'
 import { pick, shallowCopy } from '../data/values.js'
@@ -122,7 +123,8 @@ export class MutationWriter {
   #take = (data = this.#tree.root.data) => {
     const keys = [...this.#keys]
     this.#keys.clear()
-    return pick(data, keys)
+    // Frozen data is not searched for proxies.
+    return freeze(pick(data, keys), this.#document?.state, this.#document?.connection?.compare)
   }
 
   #endHandler() {

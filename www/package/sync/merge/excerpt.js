@@ -4,6 +4,7 @@ import { checkedDifference } from '../../common/difference.js'
 import { isWhole } from '../data/scope.js'
 import { idKey } from './identity.js'
 
+/** @import { Difference } from '../../common/difference.js' */
 /** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Cell } from './cell.js' */
 /**
@@ -72,12 +73,36 @@ const indexesOf = (neighbors, sites) => {
 }
 
 /**
+ * The indexes of the touched items, if each has stayed in its place. Then they need no neighbors.
+ * @type {(difference: Difference<number>, scope: Scope) => number[] | undefined}
+ */
+const indexesInPlace = ({ removed, added }, scope) => {
+  if (removed.size !== added.size) return undefined
+  const indexes = [...added.keys()]
+  const ids = indexes.map((i) => idKey(added.get(i), scope))
+  const isInPlace = ids.every(
+    (id, k) => id !== undefined && id === idKey(removed.get(indexes[k]), scope),
+  )
+  return isInPlace && new Set(ids).size === ids.length ? indexes : undefined
+}
+
+/**
  * Returns nothing unless both values are lists whose items all have ids.
  * @type {(before: unknown, after: unknown, list: Cell, scope: Scope) => Excerpt | undefined}
  */
 export const excerptOf = (before, after, list, scope) => {
   if (!Array.isArray(before) || !Array.isArray(after) || !list.isKeyed || isWhole([], scope)) return
   const difference = checkedDifference(before, after)
+  const indexes = indexesInPlace(difference, scope)
+  if (indexes)
+    return indexes.length > 0 && list.read().withoutId > 0
+      ? undefined
+      : {
+          before: [...difference.removed.values()],
+          after: [...difference.added.values()],
+          cells: indexes.map((i) => list.at(i)),
+          sources: Int32Array.from(indexes.keys()),
+        }
   const [removed, added] = [difference.removed, difference.added].map((it) => sitesOf(it, scope))
   if (!removed || !added) return
   const [oldSites, newSites] = [[...removed.values()], [...added.values()]]
@@ -85,11 +110,8 @@ export const excerptOf = (before, after, list, scope) => {
   if (gaps.length > 0 && list.read().withoutId > 0) return
 
   // After a reorder, keep more untouched neighbors than there are touched items. Then `placesOf`
-  // finds the same moves in the excerpt as in the whole list. An item that stays in place needs none.
-  const isInPlace =
-    removed.size === added.size &&
-    [...added].every(([id, to]) => removed.get(id)?.index === to.index)
-  const radius = isInPlace ? 0 : isReordered(removed, added) ? gaps.length + 1 : 1
+  // finds the same moves in the excerpt as in the whole list.
+  const radius = isReordered(removed, added) ? gaps.length + 1 : 1
   const neighbors = neighborsOf(gaps, radius, before.length - removed.size)
   const [oldNeighbors, newNeighbors] = [oldSites, newSites].map((it) => indexesOf(neighbors, it))
   /** @type {Map<number, number | undefined>} */

@@ -63,6 +63,8 @@ export const canonical = (value) => {
   return json
 }
 
+const FIVE_DIGITS = 36 ** 5
+
 /** @param {string} text */
 const hash = (text) => {
   let [low, high] = [0x811c9dc5, text.length]
@@ -72,7 +74,11 @@ const hash = (text) => {
     high = Math.imul(high ^ code, 0x5bd1e995)
     high ^= high >>> 15
   }
-  return ((high >>> 11) * 2 ** 32 + (low >>> 0)).toString(36)
+  // Small integers become digits several times as fast.
+  const whole = (high >>> 11) * 2 ** 32 + (low >>> 0)
+  const rest = whole % FIVE_DIGITS
+  const [front, back] = [((whole - rest) / FIVE_DIGITS) | 0, (rest | 0).toString(36)]
+  return front > 0 ? front.toString(36) + back.padStart(5, '0') : back
 }
 
 /**

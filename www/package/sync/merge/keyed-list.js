@@ -68,6 +68,15 @@ export const openList = (values, ids, scope) => {
 }
 
 /**
+ * Whether each item of a list is known to have an id that no other has.
+ * @type {(values: unknown[], scope: Scope) => boolean}
+ */
+export const hasUniqueIds = (values, scope) => {
+  const known = lists.get(values)
+  return known?.rule === ruleOf(scope) && known.withOtherKey === 0
+}
+
+/**
  * Applies placements to an array with one element for each item, such as a list's values or keys.
  * Returns a copy, or the same array if nothing has changed.
  * @type {<Item>(parts: any[], placements: Placement<Item>[], partOf: (item: Item) => unknown) => any[]}

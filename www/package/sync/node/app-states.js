@@ -1,5 +1,5 @@
 // Converts a node's document for the app's code: its methods, `validate`, `getState` and a history.
-import { differenceOf } from '../../common/difference.js'
+import { largeDifference } from '../../common/difference.js'
 import { freeze } from '../../common/freeze.js'
 import { forApp, originalOf } from '../../common/tables.js'
 import { Converter } from '../data/converter.js'
@@ -27,7 +27,7 @@ export class AppStates {
    */
   read(json, defaults) {
     const { doc } = this.#converter.fromJson({ doc: json }, { doc: this.#last })
-    this.#last = freeze(doc, this.#last, differenceOf)
+    this.#last = freeze(doc, this.#last, largeDifference)
     return forApp(freeze(withDefaults(doc, defaults)))
   }
 

@@ -19,6 +19,7 @@ import {
   toShared,
 } from '../data/scope.js'
 import { isPlain, isSameKind, own } from '../data/values.js'
+import { hasUniqueIds } from '../merge/keyed-list.js'
 
 /** @import { Place } from '../data/order.js' */
 /** @import { Id, Scope } from '../data/scope.js' */
@@ -47,14 +48,32 @@ export const byId = (list, scope) => {
 }
 
 /**
+ * The items that two lists do not share, if they alone tell the difference: all ids are unique, and none
+ * has moved.
+ * @type {(before: any, after: any, scope: Scope) => unknown[][] | undefined}
+ */
+const touchedItems = (before, after, scope) => {
+  if (!hasUniqueIds(before, scope) || !hasUniqueIds(after, scope)) return undefined
+  const { removed, added } = checkedDifference(before, after)
+  const places = new Map([...removed].map(([index, item]) => [idOf(item, scope), index]))
+  const kept = [...added].filter(([, item]) => places.has(idOf(item, scope)))
+  const isInPlace =
+    kept.length === added.size &&
+    kept.length === removed.size &&
+    kept.every(([index, item]) => places.get(idOf(item, scope)) === index)
+  return isInPlace || kept.length === 0 ? [[...removed.values()], [...added.values()]] : undefined
+}
+
+/**
  * Returns `undefined` if nothing shared has changed.
  * @type {(before: any, after: any, scope: Scope) => Patch | undefined}
  */
 export const diff = (before, after, scope) => {
   if (before === after) return undefined
   if (isPlain(before) && isPlain(after)) return diffObjects(before, after, scope)
-  const old = Array.isArray(after) && byId(before, scope)
-  const items = old && byId(after, scope)
+  const [from, to] = touchedItems(before, after, scope) ?? [before, after]
+  const old = Array.isArray(to) && byId(from, scope)
+  const items = old && byId(to, scope)
   if (old && items) return diffLists(old, items, scope)
   return isEqual(before, after, scope) ? undefined : replacement(after, scope)
 }

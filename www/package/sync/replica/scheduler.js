@@ -103,7 +103,7 @@ export class Scheduler {
         // The node has more pending performs than the store has sent, for example after an undo.
         // The user expects to see the result of such a perform at once.
         const isLocal = progressOf(this.#node).pending > this.pending.size
-        if (!this.#timer) this.#postpone(isLocal ? 0 : undefined)
+        if (!this.#timer && !this.#isQueued) this.#postpone(isLocal ? 0 : undefined)
       }),
     )
   }
