@@ -138,7 +138,8 @@ impl Raft {
                 }
                 let Some(sent) = self.peer(id).map(|(peer, _)| peer.next - 1) else { return };
                 let commit = self.committed_with(id, sent).min(sent);
-                let delay = self.config.commit_delay;
+                let Role::Leader(leader) = &self.role else { return };
+                let delay = leader.commit_delay;
                 let Some((peer, _)) = self.peer(id) else { return };
                 let lacks_commit = peer.commit_sent < commit;
                 peer.commit_due = lacks_commit.then(|| peer.commit_due.unwrap_or(now + delay));
