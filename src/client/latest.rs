@@ -25,6 +25,7 @@ impl Client {
         if replaced.is_some() {
             performs.pop();
         }
+        queue.iter_mut().for_each(|queue| queue.note_perform(now));
         match queue {
             Some(queue) if replaced.is_some() => queue.rewrite(performs.next()),
             Some(queue) => {

@@ -280,7 +280,8 @@ impl Client {
             let due = session.recovery.map(|recovery| recovery.due).filter(|due| *due > self.now);
             [session.performs.deadline(), due]
         });
-        timers.chain([self.has_work().then_some(self.retry_at)]).flatten().min()
+        let retry = self.has_work().then_some(self.retry_at);
+        timers.chain([retry, self.record_waits_until()]).flatten().min()
     }
 
     fn has_work(&self) -> bool {

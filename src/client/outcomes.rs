@@ -325,6 +325,41 @@ mod tests {
     }
 
     #[test]
+    fn a_page_stores_the_settlements_of_a_series_with_its_next_perform() {
+        let mut client = Client::new(Config::default(), 1);
+        client.expect_sealing();
+        client.keep();
+        let mut log = Vec::new();
+        // Writes what is due. Returns the number of records, and of the performs that storage has.
+        let mut store = |client: &mut Client, now| {
+            client.expire(now, 0);
+            let records: Vec<_> = std::iter::from_fn(|| client.take_record()).collect();
+            log.extend(records.iter().flat_map(|record| &record.bytes));
+            (records.len(), Journal::read(&log, &[]).expect("a journal").performs().count())
+        };
+        let mut edit = |client: &mut Client, seq, now| {
+            let (method, args) = ("add".into(), "[]".into());
+            client.perform(
+                now,
+                Perform { ticket: seq, method, args, timeout: None, optimistic: true },
+            );
+            assert_eq!(store(client, now), (1, 1), "a perform is always stored at once");
+            client.decide(0, seq, applied_here(seq), Outcome::Nothing);
+            client.settle_applied(seq);
+            [store(client, now + 5), store(client, now + 15)]
+        };
+        assert_eq!(edit(&mut client, 1, 1_000), [(1, 0), (0, 0)], "a single perform");
+        assert_eq!(edit(&mut client, 2, 1_016), [(0, 1), (0, 1)]);
+        assert_eq!(edit(&mut client, 3, 1_032), [(0, 1), (0, 1)]);
+        assert_eq!(client.deadline(), Some(1_132));
+        client.set_leaving(true);
+        assert_eq!(client.deadline(), None, "a page that is hidden does not wait");
+        client.set_leaving(false);
+        assert_eq!([store(&mut client, 1_131), store(&mut client, 1_132)], [(0, 1), (1, 0)]);
+        assert_eq!(client.deadline(), None);
+    }
+
+    #[test]
     fn a_perform_does_not_get_the_outcome_of_the_stored_one_that_it_has_replaced() {
         let outcome = |is_replaced| {
             let mut client = Client::new(Config::default(), 1);

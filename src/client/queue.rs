@@ -6,16 +6,23 @@
 //!
 //! A new perform is sent at once, because the record that stores it also marks it as sent. Only one that
 //! was stored unsent, as during an outage, waits until its mark is durable.
+//!
+//! That a perform is settled may be stored late: the next page would only ask for its outcome again. So
+//! during a *series* of performs, such as a drag, that waits for the next perform's record.
 
 use std::collections::VecDeque;
 
 use super::journal::{Change, JournalId};
 use super::performs::Performs;
 use crate::encode::encode;
+use crate::raft::Time;
 use crate::store::Seq;
 
 /// So many changes may be stored besides those that are needed.
 const MOST_OLD: usize = 64;
+
+/// Performs that follow each other within so many ms are a series.
+const SERIES_GAP: Time = 100;
 
 /// Something to write.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,6 +72,10 @@ pub(super) struct Queue {
     known: Seq,
     /// The performs before this number may be sent.
     cleared: Seq,
+    /// Until this time the next perform would continue a series.
+    next_by: Time,
+    /// The same, but 0 unless the newest perform has done so.
+    series_ends: Time,
 }
 
 impl Queue {
@@ -73,7 +84,19 @@ impl Queue {
         let next = Marks { sent, settled: first, changed: first, end: first };
         let (bytes, writing, durable) = (Vec::new(), VecDeque::new(), Marks { sent: 0, ..next });
         let (known, cleared) = (first, first);
-        Self { bytes, changes: 0, begins: true, number: 0, next, writing, durable, known, cleared }
+        Self {
+            bytes,
+            changes: 0,
+            begins: true,
+            number: 0,
+            next,
+            writing,
+            durable,
+            known,
+            cleared,
+            next_by: 0,
+            series_ends: 0,
+        }
     }
 
     /// Storage may have the performs before this number.
@@ -96,6 +119,19 @@ impl Queue {
     pub(super) fn push(&mut self, seq: Seq, change: &Change) {
         self.next.changed = self.next.changed.min(seq);
         self.add(change);
+    }
+
+    /// The user has performed something at this time.
+    pub(super) fn note_perform(&mut self, now: Time) {
+        let is_series = now < std::mem::replace(&mut self.next_by, now + SERIES_GAP);
+        self.series_ends = if is_series { self.next_by } else { 0 };
+    }
+
+    /// If the next record would only say that the performs before `first` are settled: until when it
+    /// may wait for another perform.
+    pub(super) fn waits_until(&self, first: Seq) -> Option<Time> {
+        let only_settles = first > self.next.settled && !self.begins && self.bytes.is_empty();
+        only_settles.then_some(self.series_ends)
     }
 
     /// The perform with this number was replaced. The next record rewrites the journal, because

@@ -68,8 +68,17 @@ impl Client {
             }
         }
         let (clock, version) = (self.clock(self.now), self.config.version);
-        let mut held = self.sessions.iter_mut().filter(|session| !session.is_followed());
+        let due = self.sessions.len() - usize::from(self.record_waits_until().is_some());
+        let mut held = self.sessions[..due].iter_mut().filter(|session| !session.is_followed());
         held.find_map(|session| session.take_record(clock, version))
+    }
+
+    /// Until when the own session's next record waits, if it does. Only a page's record waits, because
+    /// a page stores what is missing when it leaves.
+    pub(super) fn record_waits_until(&self) -> Option<Time> {
+        let own = self.own();
+        let until = own.queue.as_ref()?.waits_until(own.first_listed())?;
+        (self.may_seal && !self.is_leaving && until > self.now).then_some(until)
     }
 
     /// Of the performs that fail because the client is outdated, those with a lower ticket stay in its

@@ -22,7 +22,38 @@ const abort = (tab) => {
   return tab.close()
 }
 
+/** Adds each letter in a frame of its own. Resolves with the number of writes to the journal. */
+const drag = async (tab, letters) => {
+  let writes = 0
+  tab.page.onTransaction = (name, mode) => {
+    writes += Number(name.startsWith('conflux:queue:') && mode === 'readwrite')
+  }
+  for (const letter of letters) {
+    await tab.add(letter, {}, 0)
+    await tab.evaluate(() => tab.node.settled())
+    await tab.scene.pass(16)
+  }
+  return writes
+}
+
 export default [
+  ...['close', 'crash'].map((end) =>
+    scenario(
+      `a series is written once for each perform, and survives a ${end}`,
+      KINDS.offline,
+      async (scene) => {
+        const tab = await scene.open()
+        await tab.add('a')
+        // The first perform does not know that others will follow.
+        assert.equal(await drag(tab, 'bcdefg'), 1 + 6)
+        await tab[end]()
+        const next = await scene.open()
+        await next.add('h')
+        assert.deepEqual([next.saved, next.status.pending, scene.tails], ['abcdefgh', 0, []])
+      },
+    ),
+  ),
+
   ...inEach(ROOMS, "the next page shows a closed page's work, and sends it", async (scene) => {
     await (await scene.workOffline('bc')).close()
     const next = await scene.openOffline()

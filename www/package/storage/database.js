@@ -252,12 +252,13 @@ export class Database {
    */
   async add({ key, value, previous }, ...changes) {
     try {
-      const [keys] = await this.run('readwrite', ([store]) => {
-        const requests = [store.getAllKeys(range(previous)), store.add(value, key)]
+      const [count] = await this.run('readwrite', ([store]) => {
+        const counting = store.count(previous)
+        store.add(value, key)
         apply(store, changes)
-        return requests
+        return counting
       })
-      return keys.length > 0
+      return count > 0
     } catch (/** @type {any} */ error) {
       if (error?.name !== 'ConstraintError') throw error
       // An attempt that seemed to fail may have added it.

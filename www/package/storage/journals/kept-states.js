@@ -45,8 +45,13 @@ export class KeptStates {
    * @type {{ ticket: number, state: unknown } | undefined}
    */
   #waiting
-  /** @type {{ timer: ReturnType<typeof setTimeout>, time: number } | undefined} */
-  #next
+  /** When the next save is due. */
+  #due = Infinity
+  /**
+   * It may be set for an earlier time, because most performs cancel their save within a round trip.
+   * @type {{ id: ReturnType<typeof setTimeout>, time: number } | undefined}
+   */
+  #timer
   /**
    * What this page's record has.
    * @type {{ state: unknown, work: string } | undefined}
@@ -76,7 +81,7 @@ export class KeptStates {
     if (!this.#group) return
     const [[ticket], before] = [this.#host.tickets.performs.keys(), this.#waiting]
     // Work that makes progress needs no record, but one that exists must stay current.
-    if (ticket === undefined || (ticket !== before?.ticket && !this.#saved)) this.cancel()
+    if (ticket === undefined || (ticket !== before?.ticket && !this.#saved)) this.#due = Infinity
     this.#waiting = ticket === undefined ? undefined : { ticket, state: this.#host.committed() }
     if (this.#waiting) this.#schedule(this.#waiting.state)
     else if (before || this.#saved) this.#handleIdle(before?.state)
@@ -85,23 +90,35 @@ export class KeptStates {
   /** @param {unknown} state */
   #schedule(state) {
     const { channel, tickets } = this.#host
-    if (this.#next && this.#next.time <= performance.now()) return
+    const now = performance.now()
+    if (this.#due <= now) return
     const names = [...tickets.performs.values()].map(({ name }) => name)
     // Only a record has the prediction that such an edit may need, and the page may close at once.
     const followsMethod = names.at(-1) === 'dispatch' && names.some((name) => name !== 'dispatch')
     const pause =
       (channel.connected && !followsMethod ? PAUSE : 0) +
       (state === this.#saved?.state ? 0 : this.#size / BYTES_PER_MS)
-    const time = performance.now() + pause
-    if (this.#next && this.#next.time <= time) return
-    this.cancel()
-    this.#next = { timer: setTimeout(() => this.#save(), pause), time }
+    this.#saveBy(Math.min(this.#due, now + pause), now)
+  }
+
+  /** @type {(time: number, now: number) => void} */
+  #saveBy(time, now) {
+    this.#due = time
+    if (time >= (this.#timer?.time ?? Infinity)) return
+    clearTimeout(this.#timer?.id)
+    const handleTimer = () => {
+      this.#timer = undefined
+      if (this.#due === time) this.#save()
+      else this.#saveBy(this.#due, performance.now())
+    }
+    this.#timer = { id: setTimeout(handleTimer, Math.max(0, time - now)), time }
   }
 
   /** Cancels the next save. */
   cancel() {
-    clearTimeout(this.#next?.timer)
-    this.#next = undefined
+    clearTimeout(this.#timer?.id)
+    this.#timer = undefined
+    this.#due = Infinity
   }
 
   /**
@@ -109,7 +126,7 @@ export class KeptStates {
    * @param {unknown} state
    */
   #handleIdle(state) {
-    const { phase, connected } = this.#host.core().status()
+    const { phase, connected } = this.#host.status
     if (phase === 'outdated' && !this.#saved) this.#write(state, '', [])
     if (phase !== 'member' || !connected || !this.#saved) return
     this.#saved = undefined
@@ -117,7 +134,7 @@ export class KeptStates {
   }
 
   #save() {
-    this.#next = undefined
+    this.#due = Infinity
     const { core, tickets } = this.#host
     const { own } = this.#journals
     const others = [...tickets.performs].filter(([, it]) => it.isStored || it.name !== 'dispatch')
