@@ -53,7 +53,7 @@ const LIMITS = [
     code: `export { avatars, createShared, cursors } from './shared.js'
       export { injectDocument, sharedSignal, sharedStatus } from './angular.js'`,
   },
-  { name: 'undo', limit: 3_400, code: "export * from './undo.js'" },
+  { name: 'undo', limit: 3_450, code: "export * from './undo.js'" },
   { name: 'text', limit: 15_400, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },

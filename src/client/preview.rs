@@ -82,6 +82,11 @@ impl<S: Clone + PartialEq> Preview<S> {
         self.ran.is_empty()
     }
 
+    /// How many performs have run, and are still pending.
+    pub fn kept(&self) -> usize {
+        self.ran.len()
+    }
+
     /// The state behind everything that has run.
     pub fn state(&self) -> &S {
         self.ran.back().and_then(|ran| ran.state.as_ref()).unwrap_or(&self.log)

@@ -170,6 +170,10 @@ impl Transport {
     /// The frames to send, each to the node with this id, or to everyone. All get theirs in turns: on a slow
     /// line the last one would otherwise hear nothing for so long that it takes this node for dead.
     pub(super) fn take_frames(&mut self) -> Vec<(Option<String>, Vec<u8>)> {
+        // The host asks before each call of user code.
+        if self.outbox.is_empty() {
+            return Vec::new();
+        }
         let outbox = std::mem::take(&mut self.outbox).into_iter();
         let finish = |((_, address), writer): ((Lane, Address), FrameWriter)| {
             (address.id, writer.finish().into_iter())

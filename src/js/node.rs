@@ -189,7 +189,7 @@ impl CoreNode {
     /// See [`Input::ShowSaved`].
     #[wasm_bindgen(js_name = showSaved)]
     pub fn show_saved(&self, state: JsValue) {
-        self.0.enqueue(Input::ShowSaved(state));
+        self.0.enqueue(Input::ShowSaved(state.into()));
     }
 
     /// The storage of the node is open. `file` is what it had, if anything.
@@ -235,17 +235,11 @@ impl CoreNode {
     }
 
     /// Who performs the method that runs now: the id, the user's name and the claims in JSON. Then the
-    /// id of the perform, and whether the method runs in advance.
+    /// id of the perform.
     pub fn performer(&self) -> Option<Vec<JsValue>> {
-        let Performing { id, name, claims, perform, in_advance } = self.0.performer()?;
+        let Performing { id, name, claims, perform } = self.0.performer()?;
         let value = |text: Option<String>| text.map_or(JsValue::UNDEFINED, JsValue::from);
-        Some(vec![id.into(), value(name), value(claims), perform.into(), in_advance.into()])
-    }
-
-    /// See [`WebHost::is_predicting`].
-    #[wasm_bindgen(js_name = isPredicting)]
-    pub fn is_predicting(&self) -> bool {
-        self.0.is_predicting()
+        Some(vec![id.into(), value(name), value(claims), perform.into()])
     }
 
     /// See [`WebHost::accepted_bytes`].
@@ -262,12 +256,12 @@ impl CoreNode {
 
     /// The committed state.
     pub fn state(&self) -> JsValue {
-        self.0.core().committed().clone()
+        JsValue::clone(self.0.core().committed())
     }
 
     /// The provisional state.
     pub fn provisional(&self) -> JsValue {
-        self.0.provisional()
+        JsValue::clone(&self.0.provisional())
     }
 
     /// The status, as `www/package` documents it.

@@ -241,7 +241,7 @@ it('keeps what is dispatched on a server, also after an action that changes noth
 it('keeps stored actions visible if the node crashes', async (t) => {
   const { store, node } = await stub(t)
   node[Symbol.for('conflux.context')].host.journals = { database: 'logs' }
-  node.status = () => ({ phase: 'member' })
+  node[Symbol.for('conflux.context')].host.status = { phase: 'member' }
   node.perform = () => Promise.reject(Object.assign(new Error(), { code: 'CRASHED' }))
   store.dispatch(added(1))
   await turn()

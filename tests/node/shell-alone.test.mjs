@@ -56,8 +56,6 @@ const coreClass = () =>
 
     performer() {}
 
-    isPredicting() {}
-
     pending() {
       return this.now.pending
     }
@@ -796,9 +794,9 @@ describe('a page', () => {
     second.core.heard()
     const third = start('todo')
     second.core.hooks.notice('closed')
-    third.core.hooks.turn(true)
+    third.core.hooks.turn(false)
     await turn()
-    assert.deepEqual([third.core.heard(), told.length], [[['turn', true]], 1])
+    assert.deepEqual([third.core.heard(), told.length], [[['turn', false]], 1])
     third.node.close()
     third.core.hooks.notice('closed')
     await turn()
@@ -967,14 +965,19 @@ describe('the core’s questions', () => {
     const { core, hooks } = make({ clusterSize: undefined, channel: { name: 'broadcast' } }, platform)
     hooks.ask('try', 1, 'a')
     hooks.write(1, 'a', 2)
-    hooks.wake(50)
+    hooks.wake(20_000, false)
+    hooks.wake(50, true)
+    hooks.wake(undefined, false)
     make({ storage: { name: 'file', path: 'p' } }, platform).hooks.record(1, true, 'bytes')
-    make().hooks.wake(50)
+    make().hooks.wake(50, true)
     assert.deepEqual(asked, [['ask', 'try', 1, 'a'], ['write', 1, 'a', 2], ['wake', 50]])
-    hooks.turn(true)
+    hooks.turn(false)
     assert.deepEqual(core.heard(), [], 'not while it runs')
     await turn()
-    assert.deepEqual(core.heard(), [['turn', true]])
+    assert.deepEqual(core.heard(), [['turn', false]])
+    hooks.wake(0, false)
+    await new Promise((resolve) => setTimeout(resolve, 60))
+    assert.deepEqual(core.heard(), [['turn', true]], 'only the last timer fires')
     assert.deepEqual(asked.at(-1), ['record', 'bytes'])
   })
 })

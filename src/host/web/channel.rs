@@ -15,12 +15,13 @@ extern "C" {
     /// Whether frames can travel now. A channel without this property always counts as connected.
     #[wasm_bindgen(method, getter, catch)]
     fn connected(this: &Channel) -> Result<JsValue, JsValue>;
-    /// Sends a frame to the node with this id.
+    /// Sends a frame to the node with this id. `frame` is a view of the core's memory, which the
+    /// shell copies.
     #[wasm_bindgen(method, catch)]
-    fn send(this: &Channel, to: &str, frame: js_sys::Uint8Array) -> Result<(), JsValue>;
+    fn send(this: &Channel, to: &str, frame: &[u8]) -> Result<(), JsValue>;
     /// Sends a frame to everyone else.
     #[wasm_bindgen(method, catch)]
-    fn broadcast(this: &Channel, frame: js_sys::Uint8Array) -> Result<(), JsValue>;
+    fn broadcast(this: &Channel, frame: &[u8]) -> Result<(), JsValue>;
     /// Disconnects. After this nothing is sent or received.
     #[wasm_bindgen(method, catch)]
     pub fn disconnect(this: &Channel) -> Result<(), JsValue>;
@@ -41,7 +42,6 @@ extern "C" {
 impl Channel {
     /// Sends a frame to the node with this id, or to everyone else.
     pub fn post(&self, to: Option<&str>, frame: &[u8]) {
-        let frame = js_sys::Uint8Array::from(frame);
         // If this fails, the frame is lost. Nodes send again what is not answered.
         let _ = match to {
             Some(to) => self.send(to, frame),

@@ -8,9 +8,16 @@ use crate::store::Failure;
 extern "C" {
     /// The shell's object with these functions.
     pub type Hooks;
-    /// Runs a method on arguments in JSON. Returns the action in JSON, or nothing.
+    /// Runs a method on arguments in JSON and on a provisional state. Returns the action in JSON, or
+    /// nothing.
     #[wasm_bindgen(method, catch)]
-    pub fn judge(this: &Hooks, method: &str, args: &str) -> Result<Option<String>, JsValue>;
+    pub fn judge(
+        this: &Hooks,
+        method: &str,
+        args: &str,
+        state: &JsValue,
+        is_prediction: bool,
+    ) -> Result<Option<String>, JsValue>;
     /// Runs the reducer on a state and an action in JSON. Returns the new state, which is
     /// normalized unless it `is_exact`.
     #[wasm_bindgen(method, catch)]
@@ -19,6 +26,7 @@ extern "C" {
         state: &JsValue,
         action: &str,
         is_exact: bool,
+        is_prediction: bool,
     ) -> Result<JsValue, JsValue>;
     /// The same for an action of the older version `from`. `is_migrated`: the state is one of this
     /// version.
@@ -81,21 +89,23 @@ extern "C" {
     /// has saved it.
     #[wasm_bindgen(method, catch)]
     pub fn load(this: &Hooks, json: &str, old: bool, bytes: usize) -> Result<JsValue, JsValue>;
-    /// The action at this index was committed here, or a snapshot that ends there was loaded.
+    /// An action was committed here, or a snapshot was loaded, and this state is the result.
     #[wasm_bindgen(method, catch)]
-    pub fn committed(this: &Hooks, index: f64) -> Result<(), JsValue>;
+    pub fn committed(this: &Hooks, state: &JsValue) -> Result<(), JsValue>;
     /// An action was committed: index and term of its entry, the node that performed it, the name of
-    /// its user if one is known, the action in JSON, and the ticket of the perform if it was performed here.
-    /// For a snapshot there is no node and no action. Called only after `CoreNode.watch`.
+    /// its user if one is known, the action in JSON, the ticket of the perform if it was performed here,
+    /// and the new state. For a snapshot there is no node and no action. Called only after `CoreNode.watch`.
     #[wasm_bindgen(method, catch)]
+    #[allow(clippy::too_many_arguments)]
     pub fn entry(
         this: &Hooks,
         index: f64,
         term: f64,
-        node: Option<String>,
-        name: Option<String>,
-        action: Option<String>,
+        node: Option<&str>,
+        name: Option<&str>,
+        action: Option<&str>,
         ticket: Option<f64>,
+        state: &JsValue,
     ) -> Result<(), JsValue>;
     /// A perform ended with an action in JSON.
     #[wasm_bindgen(method, catch)]
@@ -142,16 +152,15 @@ extern "C" {
         begins: bool,
         bytes: Vec<u8>,
     ) -> Result<(), JsValue>;
-    /// Asks for a call of `CoreNode.turn`: at the end of this turn, or, if a timer has fired
-    /// (`due`), once its function has returned; `late`: once the page has done what else waits.
-    /// JavaScript enters the core only through functions of the shell, because these catch what a
-    /// trap throws.
+    /// Asks for a call of `CoreNode.turn`: at the end of this turn, or if `late`, once the page has
+    /// done what else waits. JavaScript enters the core only through functions of the shell, because
+    /// these catch what a trap throws.
     #[wasm_bindgen(method, catch)]
-    pub fn turn(this: &Hooks, due: bool, late: bool) -> Result<(), JsValue>;
-    /// Asks for a call of `CoreNode.turn` after so many ms, by a timer that is not slow in a hidden
-    /// page.
+    pub fn turn(this: &Hooks, late: bool) -> Result<(), JsValue>;
+    /// Sets the timer that calls `CoreNode.turn` after so many ms, or clears it. A page that
+    /// `is_hidden` also needs one that the browser does not slow down.
     #[wasm_bindgen(method, catch)]
-    pub fn wake(this: &Hooks, ms: f64) -> Result<(), JsValue>;
+    pub fn wake(this: &Hooks, ms: Option<u32>, is_hidden: bool) -> Result<(), JsValue>;
     /// A node says this about itself, in JSON; nothing any more if that is empty. `more`: another
     /// call follows at once.
     #[wasm_bindgen(method, catch)]

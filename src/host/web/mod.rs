@@ -11,9 +11,8 @@ mod hooks;
 mod machine;
 
 use std::cell::{Cell, RefCell};
-use std::rc::{Rc, Weak};
+use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
 
 pub use self::asks::read_last_saved;
@@ -21,6 +20,7 @@ use self::asks::{read_answer, write_ask};
 pub use self::channel::Channel;
 use self::hooks::message_of;
 pub use self::hooks::{Hooks, error};
+pub use self::machine::State;
 use self::machine::{JsMachine, Saving};
 use super::core::Host;
 use super::elastic::{name, number};
@@ -38,8 +38,7 @@ extern "C" {
     fn performance_now() -> f64;
 }
 
-/// The longest time for which a timer is set, in ms. A timer of a node that has crashed cannot be
-/// removed, and keeps a Node.js process alive until it has fired.
+/// The longest time for which a timer is set, in ms. `setTimeout` fires at once for very long ones.
 const LONGEST_TIMER: Time = 10_000;
 
 /// How long a host works before it lets the page do something else, in ms: a page that answers its
@@ -69,11 +68,11 @@ thread_local! {
 struct Judged {
     by: User,
     id: u64,
-    /// The state that the method sees, if it runs for a [`Preview`].
-    preview: Option<JsValue>,
+    /// It runs for a [`Preview`].
+    is_prediction: bool,
 }
 
-/// Who performs a method, and how it runs, for the shell.
+/// Who performs a method, for the shell.
 pub struct Performing {
     /// The id of who performs it.
     pub id: String,
@@ -83,34 +82,31 @@ pub struct Performing {
     pub claims: Option<String>,
     /// The id of the perform.
     pub perform: String,
-    /// Whether the method runs for a [`Preview`].
-    pub in_advance: bool,
 }
 
 /// A host with its JavaScript objects.
 pub struct WebHost {
-    this: Weak<WebHost>,
-    core: RefCell<Host<JsValue>>,
+    core: RefCell<Host<State>>,
     /// The effects that the next [`WebHost::flush`] carries out.
     effects: RefCell<Vec<Effect>>,
     hooks: Hooks,
     /// `None` once the host is closed.
     channel: RefCell<Option<Channel>>,
-    inbox: RefCell<Vec<Input<JsValue>>>,
+    inbox: RefCell<Vec<Input<State>>>,
     /// [`WebHost::pump`] runs now.
     pumping: Cell<bool>,
     /// When [`WebHost::pump`] must let the page do something else, in ms.
     turn_ends: Cell<Time>,
     /// User code that did not run in the last turn because that had taken long, and what is settled
     /// after it.
-    postponed: RefCell<Option<(Call<JsValue>, Vec<Settled>)>>,
+    postponed: RefCell<Option<(Call<State>, Vec<Settled>)>>,
     /// What is settled was not told yet. Storage must not have it as settled, or the next page would not tell
     /// it either.
     is_untold: Cell<bool>,
     /// The shell was asked to call [`WebHost::turn`].
     scheduled: Cell<bool>,
-    /// The timer, and the deadline for which it was set.
-    timer: RefCell<Option<(Time, Timeout)>>,
+    /// The deadline for which the shell's timer is set.
+    timer: Cell<Option<Time>>,
     paused: Cell<bool>,
     isolated: Cell<bool>,
     closing: Cell<bool>,
@@ -118,12 +114,12 @@ pub struct WebHost {
     hidden: Cell<bool>,
     /// The perform whose method runs now.
     judged: RefCell<Option<Judged>>,
-    preview: RefCell<Preview<JsValue>>,
+    preview: RefCell<Preview<State>>,
     saving: RefCell<Saving>,
     /// Whether performs are optimistic unless they say otherwise.
     optimistic: bool,
     /// The state when subscribers were called last, or the first one.
-    shown: RefCell<JsValue>,
+    shown: RefCell<State>,
     /// The shell wants [`Hooks::entry`] for everything that is committed.
     watched: Cell<bool>,
 }
@@ -143,10 +139,10 @@ impl WebHost {
         let mut seed = [0; 8];
         getrandom::fill(&mut seed).map_err(|error| JsValue::from(error.to_string()))?;
         let (now, seed) = (now(), u64::from_le_bytes(seed));
+        let initial = State::from(initial);
         let core = Host::new(options.settings, initial.clone(), !hidden, now, seed);
         let id = core.id();
-        let host = Rc::new_cyclic(|this: &Weak<Self>| Self {
-            this: this.clone(),
+        let host = Rc::new(Self {
             core: RefCell::new(core),
             effects: RefCell::default(),
             hooks,
@@ -157,7 +153,7 @@ impl WebHost {
             is_untold: Cell::new(false),
             postponed: RefCell::default(),
             scheduled: Cell::new(false),
-            timer: RefCell::default(),
+            timer: Cell::new(None),
             paused: Cell::new(false),
             isolated: Cell::new(false),
             closing: Cell::new(false),
@@ -166,7 +162,7 @@ impl WebHost {
             preview: RefCell::new(Preview::new(initial.clone())),
             saving: RefCell::default(),
             optimistic: options.optimistic,
-            shown: RefCell::new(initial.clone()),
+            shown: RefCell::new(initial),
             watched: Cell::new(false),
         });
         channel.connect(&id, &options.room)?;
@@ -189,7 +185,7 @@ impl WebHost {
     }
 
     /// The core, for reading.
-    pub fn core(&self) -> std::cell::Ref<'_, Host<JsValue>> {
+    pub fn core(&self) -> std::cell::Ref<'_, Host<State>> {
         self.core.borrow()
     }
 
@@ -234,12 +230,12 @@ impl WebHost {
             self.enqueue(Input::Tick);
         }
         if paused {
-            self.timer.take();
+            self.disarm();
         }
     }
 
     /// Puts an input into the inbox. It is handled at the end of this turn.
-    pub fn enqueue(&self, input: Input<JsValue>) {
+    pub fn enqueue(&self, input: Input<State>) {
         let mut inbox = self.inbox.borrow_mut();
         // What was performed in one turn is one input, so that the leader makes one append of it.
         if !matches!((inbox.last(), &input), (Some(Input::Asked), Input::Asked)) {
@@ -260,8 +256,10 @@ impl WebHost {
         self.enqueue(Input::Close);
     }
 
-    fn machine(&self) -> JsMachine<'_> {
-        JsMachine { hooks: &self.hooks, preview: &self.preview, saving: &self.saving }
+    /// `seen` is the state that the called code sees.
+    fn machine<'a>(&'a self, seen: &'a State, is_prediction: bool) -> JsMachine<'a> {
+        let Self { hooks, preview, saving, .. } = self;
+        JsMachine { hooks, preview, saving, seen, is_prediction }
     }
 
     /// Whether performs are optimistic unless they say otherwise.
@@ -280,18 +278,16 @@ impl WebHost {
     pub fn amend(&self, ticket: u64, call: Option<(String, Blob)>) {
         self.with_client(|client, _| client.amend(ticket, call));
         // The preview knows a perform by its ticket, which has not changed.
-        self.preview.replace(Preview::new(JsValue::UNDEFINED));
+        self.preview.replace(Preview::new(self.shown.borrow().clone()));
     }
 
-    /// The provisional state: that of the log, with the optimistic performs that nobody has judged yet. A
-    /// method sees the state on which it runs.
-    pub fn provisional(&self) -> JsValue {
-        match &*self.judged.borrow() {
-            Some(Judged { preview: Some(state), .. }) => return state.clone(),
-            Some(_) => return self.core().provisional().clone(),
-            None => {}
-        }
+    /// The provisional state: that of the log, with the optimistic performs that nobody has judged yet.
+    pub fn provisional(&self) -> State {
         let core = self.core();
+        // Methods do not nest. The shell has the state on which this one runs.
+        if self.judged.borrow().is_some() {
+            return core.provisional().clone();
+        }
         let performs = self.preview.borrow_mut().update(core.provisional(), &core.unjudged());
         if performs.is_empty() {
             return self.preview.borrow().state().clone();
@@ -299,17 +295,17 @@ impl WebHost {
         let by = core.user();
         drop(core);
         // Nothing is borrowed while the methods run.
-        let mut preview = self.preview.replace(Preview::new(JsValue::UNDEFINED));
+        let mut preview = self.preview.replace(Preview::new(self.shown.borrow().clone()));
         let begins = now();
         for perform in performs {
             let ((nonce, seq), _) = perform;
             let id = perform_id(nonce, seq);
             preview.run(perform, by.clone(), |state, call| {
                 let by = by.clone();
-                self.judged.replace(Some(Judged { by, id, preview: Some(state.clone()) }));
-                call.run(&mut self.machine())
+                self.judged.replace(Some(Judged { by, id, is_prediction: true }));
+                call.run(&mut self.machine(state, true))
             });
-            if self.hooks.may_repeat().unwrap_or(false) {
+            if preview.kept() > OLDEST_STATES && self.hooks.may_repeat().unwrap_or(false) {
                 preview.limit_states(OLDEST_STATES, NEWEST_STATES);
             }
         }
@@ -334,8 +330,9 @@ impl WebHost {
 
     /// The application says this about the node, in JSON; empty for nothing. Reports that at once.
     pub fn present(&self, json: &str) {
-        self.core.borrow_mut().present(now(), json.into());
-        self.report_presence(true);
+        let now = now();
+        self.core.borrow_mut().present(now, json.into());
+        self.report_presence(now, true);
         self.enqueue(Input::Tick);
     }
 
@@ -346,9 +343,9 @@ impl WebHost {
         is_sent
     }
 
-    fn report_presence(&self, at_once: bool) {
+    fn report_presence(&self, now: Time, at_once: bool) {
         loop {
-            let news = self.core.borrow_mut().take_news(now(), at_once);
+            let news = self.core.borrow_mut().take_news(now, at_once);
             let Some((person, more)) = news else { return };
             let json = person.value.text();
             let _ = self.hooks.presence(&person.id, person.is_own, json, more);
@@ -359,7 +356,7 @@ impl WebHost {
         if !self.pumping.get() && !self.scheduled.get() {
             // If the shell throws (its stack may be full), the next input or timer asks again.
             let is_late = self.postponed.borrow().is_some();
-            self.scheduled.set(self.hooks.turn(false, is_late).is_ok());
+            self.scheduled.set(self.hooks.turn(is_late).is_ok());
         }
     }
 
@@ -367,9 +364,8 @@ impl WebHost {
     /// (`due`).
     pub fn turn(&self, due: bool) {
         if due {
-            // Also when the page's own timer is late: while it is set, `arm` would not ask for
-            // another.
-            self.timer.take();
+            // A hidden page has two timers, and the other one is still set.
+            self.disarm();
             self.inbox.borrow_mut().push(Input::Tick);
         } else {
             self.scheduled.set(false);
@@ -384,12 +380,13 @@ impl WebHost {
         }
         let begins = now();
         self.turn_ends.set(begins + LONGEST_TURN);
+        let mut first = self.postponed.borrow().is_none().then_some(begins);
         match self.postponed.take() {
             Some((call, settled)) if !self.must_postpone(&call, begins) => {
                 let returned = self.run(call);
                 settled.into_iter().for_each(|settled| self.settle(settled));
                 self.is_untold.set(false);
-                self.handle(Input::Returned(returned));
+                self.handle(now(), Input::Returned(returned));
                 self.flush();
             }
             postponed => drop(self.postponed.replace(postponed)),
@@ -399,11 +396,12 @@ impl WebHost {
             if inputs.is_empty() {
                 break;
             }
+            let mut at = begins;
             for input in inputs {
-                self.handle(input);
+                at = self.handle(first.take().unwrap_or_else(now), input);
             }
             self.flush();
-            self.report_presence(false);
+            self.report_presence(at, false);
         }
         self.arm();
         self.pumping.set(false);
@@ -412,9 +410,9 @@ impl WebHost {
         }
     }
 
-    /// Gives one input to the core and runs the user code that it asks for.
-    fn handle(&self, input: Input<JsValue>) {
-        let mut at = now();
+    /// Gives one input to the core and runs the user code that it asks for. Returns the time of
+    /// the core's last input.
+    fn handle(&self, mut at: Time, input: Input<State>) -> Time {
         let mut output = self.core.borrow_mut().handle(at, input);
         loop {
             let Output { settled, notices, effects, call, .. } = output;
@@ -435,9 +433,8 @@ impl WebHost {
                 if notice == Notice::Closed {
                     self.flush();
                     self.disconnect();
-                    let this = self.this.as_ptr();
                     let closed = LIVE.with_borrow_mut(|live| {
-                        let position = live.iter().position(|host| Rc::as_ptr(host) == this);
+                        let position = live.iter().position(|host| std::ptr::eq(&**host, self));
                         position.map(|position| live.swap_remove(position))
                     });
                     // The caller of this method holds another reference, so `self` stays valid.
@@ -445,10 +442,10 @@ impl WebHost {
                 }
                 self.notify(notice);
             }
-            let Some(call) = call else { return };
+            let Some(call) = call else { return at };
             if self.must_postpone(&call, at) {
                 self.postponed.replace(Some((call, later)));
-                return;
+                return at;
             }
             let returned = self.run(call);
             at = now();
@@ -458,9 +455,10 @@ impl WebHost {
 
     /// Whether the turn is over before the call can run. A state to save is serialized meanwhile,
     /// piece by piece. The core waits for the call, so it runs no reducer between the pieces.
-    fn must_postpone(&self, call: &Call<JsValue>, mut at: Time) -> bool {
+    fn must_postpone(&self, call: &Call<State>, mut at: Time) -> bool {
         while at < self.turn_ends.get() {
-            if !matches!(call, Call::Save(state) if self.machine().advance_save(state)) {
+            if !matches!(call, Call::Save(state) if self.machine(state, false).advance_save(state))
+            {
                 return false;
             }
             at = now();
@@ -469,14 +467,17 @@ impl WebHost {
     }
 
     /// Runs user code.
-    fn run(&self, call: Call<JsValue>) -> Return<JsValue> {
+    fn run(&self, call: Call<State>) -> Return<State> {
         self.core.borrow_mut().enter();
-        if let Call::Judge { by, id, .. } = &call {
-            self.judged.replace(Some(Judged { by: by.clone(), id: *id, preview: None }));
-        }
+        let seen = if let Call::Judge { by, id, .. } = &call {
+            self.judged.replace(Some(Judged { by: by.clone(), id: *id, is_prediction: false }));
+            self.core().provisional().clone()
+        } else {
+            self.core().committed().clone()
+        };
         let returned = match &call {
-            Call::Committed(committed) if !self.show(committed) => Return::Done,
-            _ => call.run(&mut self.machine()),
+            Call::Committed(committed) if !self.show(committed, &seen) => Return::Done,
+            _ => call.run(&mut self.machine(&seen, false)),
         };
         self.judged.take();
         returned
@@ -485,10 +486,9 @@ impl WebHost {
     /// Calls [`Hooks::entry`], if the shell wants that. Returns whether to call the subscribers: not
     /// for a state that was loaded and is the one that they know. So they do not hear of the
     /// cluster's first state if it is that of this host.
-    fn show(&self, Committed { at, action, ticket }: &Committed) -> bool {
-        let state = self.core.borrow().committed().clone();
+    fn show(&self, Committed { at, action, ticket }: &Committed, state: &State) -> bool {
         let before = self.shown.replace(state.clone());
-        if action.is_none() && before == state {
+        if action.is_none() && before == *state {
             return false;
         }
         if !self.watched.get() {
@@ -496,31 +496,27 @@ impl WebHost {
         }
         let by = action.as_ref().map(|(by, _)| self.core.borrow().performer(by));
         let (by, name) = by.unzip();
-        let action = action.as_ref().map(|(_, action)| action.text().into());
+        let (by, name) = (by.as_deref(), name.as_ref().and_then(Option::as_deref));
+        let action = action.as_ref().map(|(_, action)| action.text());
         let (index, term, ticket) = (at.index as f64, at.term as f64, ticket.map(|it| it as f64));
-        let _ = self.hooks.entry(index, term, by, name.flatten(), action, ticket);
+        let _ = self.hooks.entry(index, term, by, name, action, ticket, state);
         true
     }
 
     /// Who performs the method that runs now.
     pub fn performer(&self) -> Option<Performing> {
         let judged = self.judged.borrow();
-        let Judged { by: User { node, claims }, id: perform, preview } = judged.as_ref()?;
+        let Judged { by: User { node, claims }, id: perform, .. } = judged.as_ref()?;
         let (id, name) = self.core.borrow().performer(node);
         let claims = claims.as_ref().map(|claims| claims.text().into());
         let perform = format!("{perform:016x}");
-        Some(Performing { id, name, claims, perform, in_advance: preview.is_some() })
-    }
-
-    /// Whether the method that runs now does so in advance. Each perform asks this several times.
-    pub fn is_predicting(&self) -> bool {
-        matches!(*self.judged.borrow(), Some(Judged { preview: Some(_), .. }))
+        Some(Performing { id, name, claims, perform })
     }
 
     /// See [`store::Store::accepted_bytes`]. It is 0 beside optimistic performs, whose results may take
     /// the place of the reducer's call.
     pub fn accepted_bytes(&self) -> usize {
-        let is_judging = matches!(*self.judged.borrow(), Some(Judged { preview: None, .. }));
+        let is_judging = matches!(*self.judged.borrow(), Some(Judged { is_prediction: false, .. }));
         let core = self.core();
         let own = core.own().filter(|_| is_judging && self.preview.borrow().is_empty());
         own.and_then(|own| Some(own.store().accepted_bytes(own.order()?))).unwrap_or(0)
@@ -634,11 +630,10 @@ impl WebHost {
         Ok(())
     }
 
-    /// Sets whether the page is visible. A hidden page's timers are slow, so [`Hooks::wake`] is
-    /// used then.
+    /// Sets whether the page is visible. A hidden page needs another timer ([`Hooks::wake`]).
     pub fn set_visible(&self, visible: bool) {
         self.hidden.set(!visible);
-        self.timer.take();
+        self.disarm();
         self.enqueue(Input::Visible(visible));
     }
 
@@ -701,25 +696,18 @@ impl WebHost {
     /// Sets the timer to the next deadline. A timer that is set for an earlier time is left alone,
     /// because deadlines mostly move into the future; when it fires, the next one is set.
     fn arm(&self) {
-        let Some(deadline) = self.core.borrow().deadline() else {
-            self.timer.take();
-            return;
-        };
-        if self.timer.borrow().as_ref().is_some_and(|(at, _)| *at <= deadline) {
+        let Some(deadline) = self.core.borrow().deadline() else { return self.disarm() };
+        if self.timer.get().is_some_and(|at| at <= deadline) {
             return;
         }
         let pause = deadline.saturating_sub(now()).min(LONGEST_TIMER) as u32;
-        if self.hidden.get() {
-            let _ = self.hooks.wake(f64::from(pause));
+        let is_set = self.hooks.wake(Some(pause), self.hidden.get()).is_ok();
+        self.timer.set(is_set.then_some(deadline));
+    }
+
+    fn disarm(&self) {
+        if self.timer.take().is_some() {
+            let _ = self.hooks.wake(None, false);
         }
-        let weak = self.this.clone();
-        let timeout = Timeout::new(pause, move || {
-            // Nothing more is done here: nobody would catch a trap. And the timer owns this
-            // closure, so it must not be dropped before the closure returns.
-            if let Some(host) = weak.upgrade() {
-                let _ = host.hooks.turn(true, false);
-            }
-        });
-        self.timer.replace(Some((deadline, timeout)));
     }
 }

@@ -2,6 +2,7 @@
 import { Delay } from '../channels/delay.js'
 import { fail } from '../common/errors.js'
 import { describe, invalid, plain } from '../common/options.js'
+import { Actions } from './actions.js'
 import { notice } from './events.js'
 import { HandedBackList } from './handed-back.js'
 import { NodeHost } from './host.js'
@@ -97,6 +98,14 @@ export class Context {
    * @type {{ state: unknown, status: Status } | undefined}
    */
   rendered
+  /**
+   * What the core has passed to the hook that is running: the committed state for subscribers, or
+   * the provisional one for a method and for the reducer of its prediction.
+   * @type {{ committed?: unknown, provisional?: unknown, isPrediction?: boolean } | undefined}
+   */
+  running
+  /** @type {ReturnType<typeof setTimeout> | undefined} The core's timer. */
+  timer
   /** @type {unknown} */ emittedProvisional
   pacer = new ReplayPacer()
   /** @type {Channel & { open?(): void } | undefined} */ channel
@@ -246,6 +255,7 @@ export class Context {
     this.options = plain(options)
     this.channelOptions = options.channel
     this.machine = new Machine(options)
+    this.actions = new Actions(this.machine.hooks.isChange)
     /** @type {StateLimit | undefined} */
     this.stateLimit =
       this.options.kind === 'room' ? new StateLimit(this, options.serialize) : undefined
@@ -278,8 +288,24 @@ export class Context {
     this.core.changed()
   }
 
+  /** Whether a method is running, or the reducer for a prediction. */
+  get isInMethod() {
+    return this.running?.provisional !== undefined
+  }
+
   performer() {
-    return this.performing ?? this.core.performer()
+    return this.isInMethod ? (this.performing ?? this.core.performer()) : undefined
+  }
+
+  readCommitted() {
+    const state = this.running?.committed
+    return state === undefined ? this.core.state() : state
+  }
+
+  /** A node that stops keeps showing the last result. */
+  readProvisional() {
+    const state = this.running?.provisional
+    return (this.provisional = state === undefined ? this.core.provisional() : state)
   }
 
   /**

@@ -28,12 +28,21 @@ export const emit = (context, event, value) => {
 }
 
 /**
+ * Whether an event has a listener that needs its own copy of the value.
+ * @type {(context: Context, event: EventName) => boolean}
+ */
+export const isWanted = (context, event) => {
+  for (const { callback } of context.listeners[event]) if (wantsCopy(callback)) return true
+  return false
+}
+
+/**
  * Calls each subscriber, unless an earlier one has removed it.
  * @type {(context: Context) => void}
  */
 export const notifySubscribers = (context) => {
   // So that both are the newest ones if the core crashes.
-  context.provisional = context.state = context.core.state()
+  context.provisional = context.state = context.readCommitted()
   for (const subscriber of [...context.subscribers]) {
     if (context.subscribers.has(subscriber)) call(subscriber.callback)
   }
@@ -93,14 +102,16 @@ export const emitStoredRejection = (context, refusal) => {
  */
 export const emitProvisional = (context) => {
   // A listener that performs is told after this turn. A method sees another state than the user.
-  if (context.listeners.provisional.size === 0 || context.isEmitting || context.node.performId)
-    return
-  const state = (context.provisional = context.core.provisional())
+  if (context.listeners.provisional.size === 0 || context.isEmitting || context.isInMethod) return
+  const state = context.readProvisional()
   if (state === context.emittedProvisional) return
   context.emittedProvisional = state
-  const isWanted = [...context.listeners.provisional].some(({ callback }) => wantsCopy(callback))
   context.isEmitting = true
-  emit(context, 'provisional', isWanted ? context.machine.forApp(state) : undefined)
+  emit(
+    context,
+    'provisional',
+    isWanted(context, 'provisional') ? context.machine.forApp(state) : undefined,
+  )
   context.isEmitting = false
 }
 

@@ -1,10 +1,17 @@
 // Callbacks from the core (src/host/web/hooks.rs).
 import { asUnsent, fail, withApplied } from '../common/errors.js'
-import { afterOthers } from '../common/schedule.js'
 import { MAX_ACTION_BYTES } from '../common/limits.js'
+import { afterOthers, afterThis } from '../common/schedule.js'
 import { withBudget } from '../common/work.js'
 import { MIGRATE_OR_START_OVER, lacksField } from '../storage/owner.js'
-import { emit, emitPending, emitProvisional, notice, notifySubscribers } from './events.js'
+import {
+  emit,
+  emitPending,
+  emitProvisional,
+  isWanted,
+  notice,
+  notifySubscribers,
+} from './events.js'
 import { showSaved } from './saved.js'
 import { retire } from './shutdown.js'
 
@@ -21,54 +28,132 @@ const LONG_QUEUE = 1024
 const IN_DOUBT = ['TIMEOUT', 'OUTCOME_UNKNOWN']
 
 /**
- * An event's `action` field, which snapshots lack.
- * @param {string | undefined} json
- */
-const parsed = (json) => json !== undefined && { action: JSON.parse(json) }
-
-/**
- * The core holds no borrow while it calls a hook, so hooks may call the node again.
+ * The hooks that run the app's methods, reducer and subscribers. Each notes in `context.running` what
+ * the core has passed, so that their code need not ask for it.
  * @type {(context: Context) => Record<string, Callback>}
  */
-export const createHooks = (context) => {
-  const machine = context.machine
-  const showProvisional = () => emitProvisional(context)
-  const limit = context.stateLimit
+const createCalls = (context) => {
+  const { machine, actions, tickets, stateLimit: limit } = context
   /**
    * A room's judge works for other users, so it gives each perform a budget.
    * @type {(name: string, args: string) => string | undefined}
    */
   const judge = (name, args) => {
-    const run = () => machine.judge(context.node, name, args)
     if (context.node.optimistic) context.pacer.predictions++
     else if (limit) {
-      const document = limit.begin(context.core.provisional(), context.performing?.[0])
+      const document = limit.begin(context.readProvisional(), context.performing?.[0])
       const most = context.options.maxActionBytes ?? MAX_ACTION_BYTES
+      const run = () => machine.judge(context.node, name, args)
       return withBudget({ change: args.length, document, most }, run)
     }
-    return run()
+    return machine.judge(context.node, name, args)
   }
   return {
-    judge: (name, args) => {
+    judge(name, args, provisional, isPrediction) {
+      const outer = context.running
+      context.running = { provisional, isPrediction }
       context.methodTime = undefined
-      if (machine.hooks.isService) context.performing = context.core.performer()
       try {
+        if (machine.hooks.isService) context.performing = context.core.performer()
         const run = context.localRun
         if (run) run.before = run.read()
         const action = judge(name, args)
         if (run) run.action = action
         return action
       } finally {
+        context.running = outer
         context.performing = undefined
       }
     },
-    reduce: (state, action, isExact) => {
-      if (context.tickets.performs.size > LONG_QUEUE && context.node.optimistic)
-        return machine.reduceWatched(state, JSON.parse(action), isExact)
-      const next = machine.reduce(state, JSON.parse(action), isExact)
-      limit?.follow(next)
-      return next
+    reduce(state, json, isExact, isPrediction) {
+      const outer = context.running
+      if (isPrediction) context.running = { provisional: state, isPrediction }
+      try {
+        const action = actions.forReducer(json)
+        if (isPrediction && tickets.performs.size > LONG_QUEUE)
+          return machine.reduceWatched(state, action, isExact)
+        const next = machine.reduce(state, action, isExact)
+        limit?.follow(next)
+        return next
+      } finally {
+        context.running = outer
+      }
     },
+    entry(index, term, node, name, json, ticket, committed) {
+      const performer = node === undefined ? null : { id: node, ...(name && { name }) }
+      const isOwn = ticket !== undefined
+      const commit = { index, term, nodeId: node ?? null, performer, isOwn }
+      if (json !== undefined)
+        Object.assign(commit, { action: actions.parse(json, isWanted(context, 'commit')) })
+      // Not enumerable, because a promise cannot be cloned.
+      if (isOwn)
+        Object.defineProperty(commit, 'perform', {
+          value: tickets.promise(ticket),
+          writable: true,
+          configurable: true,
+        })
+      context.running = { committed }
+      try {
+        emit(context, 'commit', commit)
+      } finally {
+        context.running = undefined
+      }
+    },
+    committed(committed) {
+      context.running = { committed }
+      try {
+        notifySubscribers(context)
+      } finally {
+        context.running = undefined
+      }
+    },
+  }
+}
+
+/**
+ * The hooks by which the core asks for its next turn.
+ * @type {(context: Context) => Record<string, Callback>}
+ */
+const createTurns = (context) => {
+  const showProvisional = () => emitProvisional(context)
+  const status = () => context.core.status()
+  /** @param {boolean} isDue */
+  const turn = (isDue) => {
+    // Without the stored performs, a field would show older text, and the next keystroke would
+    // overwrite theirs.
+    const reading = context.journals?.reading
+    if (reading && !context.node.status().hasState) return void reading.then(() => turn(isDue))
+    context.core.turn(isDue)
+    context.journals?.update()
+    context.pacer.update(status)
+    context.pacer.run(showProvisional)
+    emitPending(context)
+  }
+  const [handleInputs, handleTimer] = [() => turn(false), () => turn(true)]
+  return {
+    turn(isLate) {
+      if (context.predecessor) context.predecessor.then(handleInputs)
+      else if (isLate) afterOthers(handleInputs)
+      else afterThis(handleInputs)
+    },
+    wake(ms, isHidden) {
+      clearTimeout(context.timer)
+      if (ms === undefined) return
+      context.timer = setTimeout(handleTimer, ms)
+      if (isHidden) context.page?.wake(ms)
+    },
+  }
+}
+
+/**
+ * The core holds no borrow while it calls a hook, so hooks may call the node again.
+ * @type {(context: Context) => Record<string, Callback>}
+ */
+export const createHooks = (context) => {
+  const { machine, stateLimit: limit } = context
+  return {
+    ...createCalls(context),
+    ...createTurns(context),
     replay: (state, action, from, isMigrated) =>
       machine.replay(state, JSON.parse(action), from, isMigrated),
     isChange: (action) => Boolean(machine.hooks.isChange?.(JSON.parse(action))),
@@ -77,7 +162,7 @@ export const createHooks = (context) => {
     judged: (method, claims, id, error) => machine.hooks.judged?.(method, claims, id, error),
     mayRepeat: () => !machine.mutates,
     check: (state) => machine.check(state),
-    admit: (before, after) => context.node.optimistic || limit?.admit(before, after),
+    admit: (before, after) => limit?.admit(before, after),
     save: machine.saver.next,
     found: (state) => machine.found(state),
     load: (json, old, bytes) => {
@@ -95,30 +180,22 @@ export const createHooks = (context) => {
     },
     migrate: (state, from) => machine.migrate(state, from),
     diverged: (index, action, code, message) =>
-      emit(context, 'divergence', { index, code, message, ...parsed(action) }),
-    committed: () => notifySubscribers(context),
+      emit(context, 'divergence', {
+        index,
+        code,
+        message,
+        ...(action !== undefined && { action: JSON.parse(action) }),
+      }),
     /** @param {Parameters<Context['people']['hear']>} what */
     presence: (...what) => {
       const news = context.people.hear(...what)
       if (news) emit(context, 'presence', news)
     },
-    entry: (index, term, node, name, action, ticket) => {
-      const performer = node === undefined ? null : { id: node, ...(name && { name }) }
-      const isOwn = ticket !== undefined
-      const commit = { index, term, nodeId: node ?? null, performer, isOwn, ...parsed(action) }
-      // Not enumerable, because a promise cannot be cloned.
-      if (isOwn)
-        Object.defineProperty(commit, 'perform', {
-          value: context.tickets.promise(ticket),
-          writable: true,
-          configurable: true,
-        })
-      emit(context, 'commit', commit)
-    },
     action: (ticket, action) => {
       let value
       try {
-        value = JSON.parse(action)
+        const isForApp = context.tickets.performs.get(ticket)?.name !== 'dispatch'
+        value = context.actions.parse(action, isForApp)
       } catch (/** @type {any} */ error) {
         return context.tickets.settle(
           ticket,
@@ -158,22 +235,5 @@ export const createHooks = (context) => {
     record: (...record) => /** @type {Records} */ (context.storage).write(...record),
     /** @param {[number, number, boolean, Uint8Array]} record */
     keep: (...record) => context.journals?.writer.write(...record),
-    wake: (ms) => context.page?.wake(ms),
-    turn: (due, late) => {
-      const turn = () => {
-        // Without the stored performs, a field would show older text, and the next keystroke would
-        // overwrite theirs.
-        const reading = context.journals?.reading
-        if (reading && !context.node.status().hasState) return void reading.then(turn)
-        context.core.turn(due)
-        context.journals?.update()
-        context.pacer.update(() => context.core.status())
-        context.pacer.run(showProvisional)
-        emitPending(context)
-      }
-      if (context.predecessor) context.predecessor.then(turn)
-      else if (late) afterOthers(turn)
-      else queueMicrotask(turn)
-    },
   }
 }

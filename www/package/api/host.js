@@ -211,7 +211,7 @@ export class NodeHost {
 
   /** The reducer's own state, where `getState()` would make a frozen copy. */
   committed() {
-    return this.#context.core.state()
+    return this.#context.readCommitted()
   }
 
   /** That state as it was last read or announced. It lags while the node catches up. */
@@ -221,7 +221,7 @@ export class NodeHost {
 
   /** The committed state with pending performs. A node that stops keeps showing it. */
   provisional() {
-    return (this.#context.provisional = this.#context.core.provisional())
+    return this.#context.readProvisional()
   }
 
   /** @param {() => void} task Reads the provisional state. It runs now, or with the next batch. */

@@ -191,6 +191,11 @@ export class Machine {
     return Object.keys(this.#methods)
   }
 
+  /** @param {string} name */
+  hasMethod(name) {
+    return Object.hasOwn(this.#methods, name)
+  }
+
   /**
    * Runs a method. Returns the action as JSON, or nothing.
    * @param {AnyNode} node What the method has as `this`.
@@ -198,7 +203,7 @@ export class Machine {
    * @param {string} args
    */
   judge(node, name, args) {
-    const method = Object.hasOwn(this.#methods, name) ? this.#methods[name] : undefined
+    const method = this.hasMethod(name) ? this.#methods[name] : undefined
     if (typeof method !== 'function')
       throw fail('UNKNOWN_METHOD', `${name} is not a registered method`)
     let action

@@ -42,7 +42,7 @@ export const submit = (
   }
   const json = machine.encodeCall(name, args, { isEffect })
   // Earlier performs run now, so that only this one runs in `predict`.
-  if (onPredict) context.core.provisional()
+  if (onPredict && tickets.performs.size > 0) context.core.provisional()
   const replaced = context.core.perform(
     ticket,
     name,
@@ -52,8 +52,7 @@ export const submit = (
     sendAs ? DEPENDENT : series?.key,
   )
   if (sendAs) sendLater(context, ticket, sendAs)
-  if (onPredict && machine.names.includes(name))
-    predict(context, onPredict, tickets.promise(replaced))
+  if (onPredict && machine.hasMethod(name)) predict(context, onPredict, tickets.promise(replaced))
   const [previous, pending] = [
     tickets.performs.get(replaced),
     { name, args: withNulls(args), series },
@@ -93,8 +92,9 @@ const combineArgs = (combine, earlier, later) => {
  * @type {(context: Context, onPredict: Callback, replaces?: Promise<unknown>) => void}
  */
 const predict = (context, onPredict, replaces) => {
-  const { node, host } = context
-  const read = () => (wantsCopy(onPredict) ? node.getProvisionalState() : host.provisional())
+  const { node, host, actions } = context
+  const isForApp = wantsCopy(onPredict)
+  const read = () => (isForApp ? node.getProvisionalState() : host.provisional())
   /** @type {NonNullable<Context['localRun']>} */
   const run = (context.localRun = { read })
   const state = read()
@@ -102,7 +102,10 @@ const predict = (context, onPredict, replaces) => {
   if ('before' in run)
     call(onPredict, {
       before: run.before,
-      action: state === run.before ? undefined : JSON.parse(/** @type {string} */ (run.action)),
+      action:
+        state === run.before
+          ? undefined
+          : actions.parse(/** @type {string} */ (run.action), isForApp),
       replaces,
     })
 }

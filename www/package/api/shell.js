@@ -17,6 +17,7 @@ import { start } from './startup.js'
 
 /** The largest value of a broadcast, in characters of JSON (src/broadcast.rs). */
 const MAX_BROADCAST = 1024
+const EFFECT = Symbol.for('conflux.effect')
 const PERFORM_OPTIONS = ['timeout', 'optimistic', 'latest', 'combine', 'sendAs', 'onPredict']
 
 /** @param {api.Status} status */
@@ -127,7 +128,7 @@ class Conflux {
         combine,
         sendAs,
         onPredict,
-        isEffect: options[Symbol.for('conflux.effect')],
+        isEffect: options[EFFECT],
       })
     } catch (/** @type {any} */ error) {
       // If the core has crashed, the stack may have been too full to say so.
@@ -171,16 +172,14 @@ class Conflux {
 
   getState() {
     const context = this.#context
-    const state = context.core.state()
+    const state = context.readCommitted()
     // Both stay readable if the core crashes, and the provisional one must not be the older one.
     if (state !== context.state) context.provisional = context.state = state
     return context.machine.forApp(state)
   }
 
   getProvisionalState() {
-    return this.#context.machine.forApp(
-      (this.#context.provisional = this.#context.core.provisional()),
-    )
+    return this.#context.machine.forApp(this.#context.readProvisional())
   }
 
   /** Vue must not wrap a node when it is put into a `ref`. */
@@ -221,13 +220,14 @@ class Conflux {
   /** A method's `this` is the node, so one getter serves `this.now` and `node.now()`. */
   get now() {
     return /** @type {Judge['now']} */ (
-      this.performId ? (this.#context.methodTime ??= this.#context.now()) : this.#context.now
+      this.#context.isInMethod
+        ? (this.#context.methodTime ??= this.#context.now())
+        : this.#context.now
     )
   }
 
   get optimistic() {
-    const { performing, core } = this.#context
-    return performing ? performing[4] : Boolean(core.isPredicting())
+    return this.#context.running?.isPrediction === true
   }
 
   /** @type {api.Sealer['seal']} */
@@ -316,7 +316,7 @@ class Conflux {
     // The core passes committed actions to the shell only while there are listeners for them.
     const watch = () => event === 'commit' && this.#context.core.watch(listeners.size > 0)
     if (event === 'provisional' && listeners.size === 0)
-      this.#context.emittedProvisional = this.#context.core.provisional()
+      this.#context.emittedProvisional = this.#context.readProvisional()
     if (event === 'pending' && listeners.size === 0)
       this.#context.emittedPending = this.status().pending
     listeners.add(listener)

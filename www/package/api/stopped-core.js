@@ -59,7 +59,6 @@ export const stoppedCore = (context, { error, status, close }) => {
     lastSaved: () => [],
     predictions: () => [],
     broadcast: () => false,
-    isPredicting: () => false,
     isNearLimit: () => false,
     mustRestart: () => false,
     isWhole: cannotDecode,

@@ -1,5 +1,6 @@
 // Performs and reads that wait for their outcome. The core knows each by its ticket, a number.
 import { INTERRUPTIONS, asUnsent, call, withApplied } from '../common/errors.js'
+import { afterThis } from '../common/schedule.js'
 
 /** @import { ConfluxError } from '../types/index.js' */
 
@@ -158,7 +159,7 @@ export class Tickets {
     const settle = this.#waiting.get(ticket)
     this.#waiting.delete(ticket)
     // What was committed is told in the same turn, perhaps after this.
-    if (this.#settled.push(ticket) === 1) queueMicrotask(() => this.#forget())
+    if (this.#settled.push(ticket) === 1) afterThis(() => this.#forget())
     this.performs.delete(ticket)
     settle?.(error, value)
     if (this.performs.size === 0) for (const resolve of this.#onIdle.splice(0)) resolve()

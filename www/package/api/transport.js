@@ -8,7 +8,7 @@ import { guardAll } from './guard.js'
 import { mute } from './shutdown.js'
 
 /** @import { ChannelOptions } from '../common/options.js' */
-/** @import { Callback, Context } from './context.js' */
+/** @import { Context } from './context.js' */
 /** @import { Channel } from '../common/channel.js' */
 
 /**
@@ -109,12 +109,10 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
   const channel = (context.channel = isDeferred ? deferred(made) : made)
   for (const name of /** @type {const} */ (['listen', 'unlisten', 'pause', 'resume']))
     channel[name] ??= () => {}
-  for (const name of /** @type {const} */ (['send', 'broadcast'])) {
-    /** @type {Callback} */
-    const pass = channel[name].bind(channel)
-    /** @param {unknown[]} frame */
-    channel[name] = (...frame) => context.delay.pass(() => pass(...frame))
-  }
+  // The core passes a view of its memory.
+  const [send, broadcast] = [channel.send.bind(channel), channel.broadcast.bind(channel)]
+  channel.send = (to, view) => context.delay.pass(send.bind(undefined, to, view.slice()))
+  channel.broadcast = (view) => context.delay.pass(broadcast.bind(undefined, view.slice()))
   const { connect, disconnect } = channel
   // Twice is possible: when the node is refused, and when it closes or crashes.
   channel.disconnect = () => {

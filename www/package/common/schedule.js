@@ -5,6 +5,14 @@ const waiting = []
 /** How many postponed turns, of about 10 ms each, a closing page still runs. */
 const LAST_TURNS = 50
 
+const resolved = /* @__PURE__ */ Promise.resolve()
+
+/**
+ * Like `queueMicrotask`, which takes several times as long in a browser, and in Node.js.
+ * @param {() => void} callback
+ */
+export const afterThis = (callback) => void resolved.then(callback)
+
 /**
  * Calls a function once whatever else waits in the event loop had its turn. A timer would be slow
  * in a hidden page.

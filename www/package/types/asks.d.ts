@@ -110,7 +110,6 @@ export interface Core {
   discard(journal: number): void
   status(): Omit<Status, 'access' | 'reason'>
   statusJson(): string
-  isPredicting(): boolean
   pending(): number
   connected(): boolean
   acceptedBytes(): number
@@ -139,8 +138,7 @@ export interface CoreNode extends Core {
   ): number
   replaceable(key?: number): string | undefined
   isNearLimit(): boolean
-  performer():
-    [id: string, name: string, claims: string, performId: string, optimistic: boolean] | undefined
+  performer(): [id: string, name: string, claims: string, performId: string] | undefined
   read(ticket: number): void
   present(json: string): void
   broadcast(json: string): boolean

@@ -95,6 +95,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/private.test.mjs",
     "tests/node/merge-format.test.mjs",
     "tests/node/change-cost.test.mjs",
+    "tests/node/crossings.test.mjs",
     "tests/node/state-limit.test.mjs",
     // The package's entries and layout, the linter, file names, and the docs' links and claims.
     "tests/node/entries.test.mjs",

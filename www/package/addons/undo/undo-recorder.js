@@ -4,7 +4,7 @@ import { hostOf } from '../../common/host-of.js'
 import { wantsCopy, withoutCopy } from '../../common/listeners.js'
 import { remove } from './undo-steps.js'
 
-/** @import { Node, PerformOptions, Prediction } from '../../types/index.js' */
+/** @import { Commit, Node, PerformOptions, Prediction } from '../../types/index.js' */
 /** @import { UndoOptions } from '../../types/undo.js' */
 /** @import { Step, Steps } from './undo-steps.js' */
 /** @typedef {readonly [name: string, args?: readonly unknown[]]} Call */
@@ -66,19 +66,20 @@ export class Recorder {
     this.host = wantsCopy(invert) ? undefined : hostOf(node)
     this.inverter = traitsOf(invert).createInverter?.(() => this.committed())
     let before = this.committed()
+    const advance = () => (before = this.committed())
+    /** @param {Commit<any>} commit */
+    const follow = ({ action, perform }) => {
+      const entry = perform && this.#entries.get(perform)
+      try {
+        this.inverter?.follow(action, before, Boolean(entry))
+        if (entry) this.#commit(entry, action, before, this.committed())
+      } finally {
+        advance()
+      }
+    }
     this.#stops = [
-      node.on('commit', ({ action, perform }) => {
-        const entry = perform && this.#entries.get(perform)
-        try {
-          this.inverter?.follow(action, before, Boolean(entry))
-          if (entry) this.#commit(entry, action, before, this.committed())
-        } finally {
-          before = this.committed()
-        }
-      }),
-      node.subscribe(() => {
-        before = this.committed()
-      }),
+      node.on('commit', this.host ? withoutCopy(follow) : follow),
+      node.subscribe(advance),
     ]
   }
 

@@ -9,6 +9,7 @@ import { currentInput } from '../../addons/text/field-input.js'
 import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
 import { finish, jobs, resume } from '../../common/finishing.js'
 import { hostOf } from '../../common/host-of.js'
+import { withoutCopy } from '../../common/listeners.js'
 import { invalid } from '../../common/options.js'
 import { ADD, CHANGE, LOAD } from '../data/change.js'
 import { Converter } from '../data/converter.js'
@@ -171,12 +172,15 @@ export class Replica {
       () => this.update(),
       () => receive('cached'),
     )
-    node.on('commit', ({ isOwn, action, performer, perform }) => {
-      this.onlyOwn = scheduler.commit(perform) && this.onlyOwn !== null ? action : null
-      if (action && !isOwn) this.commits.push({ action: decodeAction(action), performer })
-      else if (action?.type === CHANGE)
-        perform ? sender.committed(action, perform) : reports.committedStored(action)
-    })
+    node.on(
+      'commit',
+      withoutCopy(({ isOwn, action, performer, perform }) => {
+        this.onlyOwn = scheduler.commit(perform) && this.onlyOwn !== null ? action : null
+        if (action && !isOwn) this.commits.push({ action: decodeAction(action), performer })
+        else if (action?.type === CHANGE)
+          perform ? sender.committed(action, perform) : reports.committedStored(action)
+      }),
+    )
     host.onEmpty(queue.flush)
     host.onStoredAction((action) => action?.type === CHANGE && reports.committedStored(action))
     host.onStoredRejection(({ name, args, error }) =>
@@ -230,7 +234,7 @@ export class Replica {
    */
   send(action, folding, encoded = action) {
     const isStored =
-      !this.closed && this.#hasLog && /forming|member/.test(this.node?.status().phase ?? '')
+      !this.closed && this.#hasLog && /forming|member/.test(this.host?.status.phase ?? '')
     const sending = this.perform(encoded, true, folding)
     sending.catch((error) => {
       // Changes that were folded together fail with the same error, and the first of them has

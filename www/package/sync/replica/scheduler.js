@@ -6,6 +6,7 @@
 // until commits stall.
 import { hostOf, progressOf } from '../../common/host-of.js'
 import { withoutCopy } from '../../common/listeners.js'
+import { afterThis } from '../../common/schedule.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 
@@ -51,7 +52,7 @@ export class Scheduler {
     node.subscribe(() => {
       if (!this.#isSuperseded && !this.#isQueued) {
         this.#isQueued = true
-        queueMicrotask(() => {
+        afterThis(() => {
           this.#isQueued = false
           hostOf(node)?.pace(compareCommitted)
         })
@@ -109,7 +110,7 @@ export class Scheduler {
   }
 
   cancel() {
-    clearTimeout(this.#timer)
+    if (this.#timer) clearTimeout(this.#timer)
     this.#timer = undefined
   }
 
