@@ -172,9 +172,10 @@ export const isEqual = (a, b, scope = scopeAt([])) => {
   if (a === b) return true
   if (!isSameKind(a, b) || scope.depth > MAX_DEPTH) return false
   if (Array.isArray(a)) {
+    spend(a.length === b.length ? 2 * a.length : 0)
     /** @type {(item: unknown, i: number) => boolean} */
     const differs = (item, i) =>
-      !isEqual(itemAt(a, i, scope), itemAt(b, i, scope), enterItem(scope, item, i))
+      item !== b[i] && !isEqual(itemAt(a, i, scope), itemAt(b, i, scope), enterItem(scope, item, i))
     // Unlike `every`, `findIndex` visits holes.
     return a.length === b.length && a.findIndex(differs) < 0
   }
@@ -219,9 +220,10 @@ export const toShared = (value, scope) => {
       `a cycle, or nested more than ${MAX_DEPTH} levels deep`,
       'store its parts side by side, and refer to them by id',
     )
+  if (Array.isArray(value)) spend(2 * value.length)
   if (Array.isArray(value))
     return Array.from(value, (item, i) =>
-      toShared(itemAt(value, i, scope), enterItem(scope, item, i)),
+      isId(item) ? item : toShared(itemAt(value, i, scope), enterItem(scope, item, i)),
     )
   if (isPlain(value))
     return Object.fromEntries(

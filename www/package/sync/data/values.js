@@ -44,10 +44,13 @@ export const own = (object, key) =>
  * Maps the items of an array or the values of an object.
  * @type {(value: any, change: (part: any, key: any) => unknown) => any}
  */
-export const map = (value, change) =>
-  Array.isArray(value)
-    ? Array.from(value, change)
-    : Object.fromEntries(Object.entries(value).map(([key, part]) => [key, change(part, key)]))
+export const map = (value, change) => {
+  if (Array.isArray(value)) return Array.from(value, change)
+  // Assigning `__proto__` would set the prototype.
+  const result = Object.hasOwn(value, '__proto__') ? { ...value } : {}
+  for (const key of Object.keys(value)) result[key] = change(value[key], key)
+  return result
+}
 
 /** @type {(value: any) => any} */
 export const shallowCopy = (value) =>

@@ -66,7 +66,10 @@ export const withoutProxies = (value, current, compare, above = []) => {
   if (isReactive(value)) return toData(value)
   const [old, path] = [isSameKind(value, current) ? current : undefined, [...above, value]]
   let result = value
-  for (const [key, part] of (old && compare?.(old, value)?.added) ?? Object.entries(value)) {
+  const changed = old && compare?.(old, value)?.added.keys()
+  for (const key of changed ?? (Array.isArray(value) ? value.keys() : Object.keys(value))) {
+    const part = value[key]
+    if (typeof part !== 'object') continue
     const data = withoutProxies(part, old?.[key], compare, path)
     if (Object.is(data, part)) continue
     if (result === value) result = Array.isArray(value) ? [...value] : { ...value }

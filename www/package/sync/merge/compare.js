@@ -168,24 +168,24 @@ class Comparison {
   #compareLists(before, after, list, scope) {
     const kind = list.isPositional ? 'slots' : classifyChange(before, after, scope)
     if (kind === 'whole') return this.#replace(after, list, scope)
-    const cells = list.items
     if (kind === 'keyed') {
       const { stepwise } = this.#context
       const trace = stepwise && (() => traceItems(list, stepwise(), after.length))
       const sources = matchItems(before, after, scope, trace)
-      return this.#compareKeyed({ before, after, cells, sources }, after, list, scope)
+      return this.#compareKeyed({ before, after, sources }, after, list, scope)
     }
+    const { length } = list.read().keys
     /** @type {Add['items']} */
     const items = []
     for (const i of after.keys()) {
       const [old, item] = [itemAt(before, i, scope), itemAt(after, i, scope)]
-      if (i < cells.length) this.#compareItem(old, item, i, cells[i], scope, kind === 'exchange')
-      else items.push([i, toShared(item, enter(scope, i))])
+      if (i >= length) items.push([i, toShared(item, enter(scope, i))])
+      else if (old !== item) this.#compareItem(old, item, i, list.at(i), scope, kind === 'exchange')
     }
     // One edit has all appended items, because a later one shows which are padding (padding.js).
-    const place = cells.length > 0 && { after: cells.length - 1 }
+    const place = length > 0 && { after: length - 1 }
     if (items.length > 0) this.#edits.push({ op: 'add', path: list.path, items, ...place })
-    for (const cell of cells.slice(after.length).reverse()) this.#replace(undefined, cell, scope)
+    for (let i = length - 1; i >= after.length; i--) this.#replace(undefined, list.at(i), scope)
   }
 
   /**
@@ -214,37 +214,44 @@ class Comparison {
    * @param {Scope} scope
    */
   #compareKeyed(excerpt, all, list, scope) {
-    const { before, after, cells, sources } = excerpt
+    const { before, after, indexes, sources } = excerpt
+    if (before.length + after.length === 0) return
+    const { keys: allKeys } = list.read()
+    const keys = indexes?.map((i) => allKeys[i]) ?? allKeys
+    /** @param {number} i */
+    const cellAt = (i) => list.at(indexes?.[i] ?? i)
     const kept = sources.filter((i) => i >= 0)
     if (kept.some((i, k) => k > 0 && i < kept[k - 1])) {
-      const order = Array.from(kept, (i) => cells[i].key)
-      const old = cells.map(({ key }) => key)
       this.#edits.push({
         op: 'order',
         path: list.path,
-        places: placesOf(old, order),
+        places: placesOf(
+          keys,
+          Array.from(kept, (i) => keys[i]),
+        ),
         ...(mayBeFeed(before, after, sources, scope) && { isInferred: true }),
       })
     }
-    const inner = kept.length < after.length ? this.#insertItems(excerpt, all, list, scope) : []
+    const inner =
+      kept.length < after.length ? this.#insertItems(excerpt, keys, all, list, scope) : []
     sources.forEach((i, j) => {
-      if (i >= 0 && before[i] !== after[j]) inner.push([before[i], j, cells[i]])
+      if (i >= 0 && before[i] !== after[j]) inner.push([before[i], j, cellAt(i)])
     })
     for (const [old, j, cell] of inner) this.#compareItem(old, after[j], j, cell, scope)
-    if (kept.length === cells.length) return
+    if (kept.length === keys.length) return
     const isKept = new Set(kept)
     // In a list with free slots, another item may have taken the key of a removed one.
     const hasSlots = before.includes(null)
-    for (const cell of cells.filter((_, i) => !isKept.has(i)))
+    for (const cell of [...keys.keys()].filter((i) => !isKept.has(i)).map(cellAt))
       this.#replace(undefined, cell, scope, hasSlots ? fingerprint(cell.value) : undefined)
   }
 
   /**
    * Adds the new items of a list, or moves them there. Returns the items whose contents must still
    * be compared after that, each as its old value, its index in `after`, and its cell.
-   * @type {(excerpt: Excerpt, all: unknown[], list: Cell, scope: Scope) => Inner[]}
+   * @type {(excerpt: Excerpt, keys: Id[], all: unknown[], list: Cell, scope: Scope) => Inner[]}
    */
-  #insertItems({ after: items, cells, sources }, all, list, scope) {
+  #insertItems({ after: items, sources }, keys, all, list, scope) {
     const { path } = list
     const keyFor = this.#keysFor(items, all, list, scope)
     /** @type {Inner[]} */
@@ -254,14 +261,14 @@ class Comparison {
     let next = 0
     for (const [j, item] of items.entries()) {
       if (sources[j] >= 0) {
-        previous = cells[sources[j]].key
+        previous = keys[sources[j]]
         continue
       }
       for (next = Math.max(next, j); next < items.length && sources[next] < 0;) next++
       /** @type {Place} */
       const place = {
         ...(previous !== undefined && { after: previous }),
-        ...(next < items.length && { before: cells[sources[next]].key }),
+        ...(next < items.length && { before: keys[sources[next]] }),
       }
       const source = this.#moves?.take(item, scope)
       if (source) {

@@ -1,7 +1,8 @@
 // Cuts a list of records down to the items that a change has touched and their neighbors, like the
 // hunks of a text diff. Comparing the excerpts gives the same edits as comparing the lists.
-import { checkedDifference } from '../../common/difference.js'
+import { LARGE, checkedDifference, keysOf } from '../../common/difference.js'
 import { isWhole } from '../data/scope.js'
+import { isSameKind, isSameList } from '../data/values.js'
 import { idKey } from './identity.js'
 
 /** @import { Difference } from '../../common/difference.js' */
@@ -11,7 +12,8 @@ import { idKey } from './identity.js'
  * @typedef {object} Excerpt
  * @property {unknown[]} before
  * @property {unknown[]} after
- * @property {readonly Cell[]} cells The cells of the items in `before`.
+ * @property {readonly number[]} [indexes] The index of each item of `before` in the whole list, unless
+ *   this is the whole list.
  * @property {Int32Array} sources For each item of `after`, its index in `before`, or -1 if it is
  *   new.
  */
@@ -87,6 +89,30 @@ const indexesInPlace = ({ removed, added }, scope) => {
 }
 
 /**
+ * Whether two small values have the same JSON. Large and deep ones count as different, because their
+ * comparison has shortcuts of its own.
+ * @type {(a: any, b: any, depth?: number) => boolean}
+ */
+const isCopy = (a, b, depth = 0) => {
+  if (a === b) return true
+  if (depth > 16 || !isSameKind(a, b)) return false
+  if (Array.isArray(a))
+    return (
+      a.length === b.length &&
+      a.length < LARGE &&
+      b.findIndex(
+        (/** @type {unknown} */ it, /** @type {number} */ i) => !isCopy(a[i], it, depth + 1),
+      ) < 0
+    )
+  const keys = keysOf(a)
+  return (
+    keys.length < LARGE &&
+    isSameList(keys, Object.keys(b)) &&
+    keys.every((key) => isCopy(a[key], b[key], depth + 1))
+  )
+}
+
+/**
  * Returns nothing unless both values are lists whose items all have ids.
  * @type {(before: unknown, after: unknown, list: Cell, scope: Scope) => Excerpt | undefined}
  */
@@ -94,15 +120,19 @@ export const excerptOf = (before, after, list, scope) => {
   if (!Array.isArray(before) || !Array.isArray(after) || !list.isKeyed || isWhole([], scope)) return
   const difference = checkedDifference(before, after)
   const indexes = indexesInPlace(difference, scope)
-  if (indexes)
-    return indexes.length > 0 && list.read().withoutId > 0
-      ? undefined
-      : {
-          before: [...difference.removed.values()],
-          after: [...difference.added.values()],
-          cells: indexes.map((i) => list.at(i)),
-          sources: Int32Array.from(indexes.keys()),
-        }
+  if (indexes) {
+    if (indexes.length > 0 && list.read().withoutId > 0) return undefined
+    // An app may copy all items to change one.
+    const edited = indexes.filter(
+      (i) => !isCopy(difference.removed.get(i), difference.added.get(i)),
+    )
+    return {
+      before: edited.map((i) => difference.removed.get(i)),
+      after: edited.map((i) => difference.added.get(i)),
+      indexes: edited,
+      sources: Int32Array.from(edited.keys()),
+    }
+  }
   const [removed, added] = [difference.removed, difference.added].map((it) => sitesOf(it, scope))
   if (!removed || !added) return
   const [oldSites, newSites] = [[...removed.values()], [...added.values()]]
@@ -124,7 +154,7 @@ export const excerptOf = (before, after, list, scope) => {
   return {
     before: from.map((i) => before[i]),
     after: to.map((j) => after[j]),
-    cells: from.map((i) => list.at(i)),
+    indexes: from,
     sources: Int32Array.from(to, (j) => positions.get(sourceOf.get(j)) ?? -1),
   }
 }

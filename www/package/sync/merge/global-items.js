@@ -28,7 +28,8 @@ const searchFor = (key) => {
   }
   /** @type {(ids: unknown) => boolean} */
   const mentions = (ids) => {
-    if (typeof ids !== 'object' || !ids) return false
+    // The history of a text has no keys.
+    if (typeof ids !== 'object' || !ids || typeof Object(ids).revision === 'number') return false
     if (!hits.has(ids) && contains(ids)) hits.add(ids)
     return hits.has(ids)
   }

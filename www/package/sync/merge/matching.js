@@ -38,8 +38,9 @@ class Matching {
    * @param {Scope} scope
    */
   constructor(before, after, scope) {
-    this.#before = before
-    this.#after = after
+    // V8 reads a frozen list slowly.
+    this.#before = [...before]
+    this.#after = [...after]
     this.#scope = scope
     this.#isTaken = new Uint8Array(before.length)
     /** For each item after the change, its index before. */

@@ -2,7 +2,7 @@
 // seat equals every other free seat, and a point of a stroke can land where another one was.
 // Neither has moved within its list.
 import { idOf, isEqualItem, toShared } from '../data/scope.js'
-import { groupBy, isContainer, isEmpty, isPlain } from '../data/values.js'
+import { changedIndexes, groupBy, isContainer, isEmpty, isPlain } from '../data/values.js'
 import { canonical } from './identity.js'
 
 /** @import { Scope } from '../data/scope.js' */
@@ -82,10 +82,14 @@ export const classifyChange = (before, after, scope) => {
   if (scope.rule || before.length !== after.length) return 'keyed'
   /** @param {unknown} item */
   const hasId = (item) => idOf(item, scope) !== undefined
+  // V8 reads a frozen list slowly.
+  ;[before, after] = [[...before], [...after]]
   const hasIds = before.some(hasId) || after.some(hasId)
   if (hasIds && !before.some(isFlag) && !after.some(isFlag)) return 'keyed'
 
-  const changed = [...before.keys()].filter((i) => !isEqualItem(before[i], after[i], scope))
+  const changed = changedIndexes(before, after).filter(
+    (i) => !isEqualItem(before[i], after[i], scope),
+  )
   if (changed.length < 2 && !hasIds) return before.some(isFlag) ? 'slots' : 'keyed'
   // One slot is filled or vacated, or one item has gone to a free slot.
   if (changed.length <= 2 && changed.some((i) => isFlag(before[i]) || isFlag(after[i])))
