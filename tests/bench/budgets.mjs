@@ -3,16 +3,24 @@
 import {
   COLLECTIONS,
   DISK,
+  FIRST_BURST,
+  FIRST_DOWNLOAD,
   FIRST_VIEW,
   FOLLOWER,
   IMPORT,
   ISOLATED_CPU,
+  ITEM_DRAG,
+  KEY_UPLOAD,
   LEADER,
   OWN,
+  ROOM_EDIT,
   SERVED_DOCUMENT,
+  SIZES,
   SLOW,
   STREAM_CPU,
+  TAB_EDIT,
   YJS,
+  ofSize,
   paintIn,
 } from './summary.mjs'
 import { number, table } from './table.mjs'
@@ -124,6 +132,53 @@ const localBudgets = (find) => {
   ]
 }
 
+/** @param {Find} find */
+const editBudgets = (find) => {
+  /** @type {(label: string, contest: string, what: string, limit: number) => Budget} */
+  const ofRatio = (label, contest, what, limit) =>
+    budget(label, contest, find(contest, what, 'Conflux').ratio ?? NaN, limit)
+  /** @type {(label: string, contest: string, what: string, limit: number) => Budget} */
+  const ofValue = (label, contest, what, limit) => {
+    const { p50, unit } = find(contest, what, 'Conflux')
+    return budget(label, contest, p50, limit, unit)
+  }
+  const burst = find('burst', FIRST_BURST, 'Conflux').ratio ?? NaN
+  return [
+    ofRatio('CPU per small edit in a room, two pages, vs. Yjs', 'pages', ROOM_EDIT, 1),
+    ofRatio('CPU per small edit between tabs, vs. Yjs', 'pages', TAB_EDIT, 1.5),
+    ...[
+      ['`useSharedItem`', 'pages'],
+      ['`update`', 'edits'],
+    ].flatMap(([call, contest]) =>
+      SIZES.slice(1).map((size) => {
+        const what = `${ofSize(call, 'object', size)} vs. 100`
+        return ofValue(`CPU per edit with ${what}`, contest, what, 1.5)
+      }),
+    ),
+    ofRatio('Another tab paints a drag in an object of 10,000, vs. Yjs', 'pages', ITEM_DRAG, 1.2),
+    ofValue(
+      'CPU per edit in a Pinia store of 10,000, vs. `useShared`',
+      'edits',
+      'an assignment in Pinia, list of 10,000 vs. `useShared`',
+      5,
+    ),
+    ofRatio(
+      'Vue paints a toggle of 10,000 items, vs. `ref`',
+      'mutations',
+      'Vue, toggle all of 10,000: paint',
+      5,
+    ),
+    ofValue('Upload for a key in a text', 'pages', KEY_UPLOAD, 60),
+    ofValue(
+      'A room’s document: download until its first edit is saved',
+      'pages',
+      FIRST_DOWNLOAD,
+      240,
+    ),
+    budget('A first burst of 2,000 performs: time vs. conflux 1.1.8', 'burst', 1 / burst, 1 / 8),
+  ]
+}
+
 const UPLOADS = [
   ['400 KB as a guest', SLOW],
   ['400 KB alone', SLOW],
@@ -214,11 +269,17 @@ const cells = ({ label, contest, value, limit, unit, over, inconclusive }) => {
   ]
 }
 
-/** @param {Find} find */
-export const budgets = (find) =>
+/** @type {(find: Find, hasEdits: boolean) => string} */
+export const budgets = (find, hasEdits) =>
   table(
     ['Scenario', 'Budget', 'Used', 'Result'],
-    [localBudgets, networkBudgets, serverBudgets, firstPageBudgets]
+    [
+      localBudgets,
+      ...(hasEdits ? [editBudgets] : []),
+      networkBudgets,
+      serverBudgets,
+      firstPageBudgets,
+    ]
       .flatMap((of) => of(find))
       .map(cells),
   )

@@ -8,7 +8,7 @@ const others = (process.env.CONFLUX_BUILDS ?? '')
   .filter(Boolean)
   .map((line) => line.split(/=(.*)/))
 
-/** `CONFLUX_RELAYS` has a line with the relay of each, if a contest needs them. */
+/** `CONFLUX_RELAYS` has a line with the relay of each. */
 const relays = (process.env.CONFLUX_RELAYS ?? '').split('\n')
 
 /** `name` is for the tables, and `path` is where the site serves the package. */

@@ -4,36 +4,44 @@ import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { folderWith } from '../relay/support.mjs'
 import { BUILDS } from './builds.mjs'
+import { SIZES, ofSize } from './summary.mjs'
 import { inTurn } from './table.mjs'
 
 export const compares =
   'The CPU time of a writer, a watcher and their server together, for one edit of a `createShared` document. Each is a Node.js process with ' +
-  '`NODE_ENV=production`, and the server stores in SQLite. The relay is not counted. A record is 60 bytes of JSON. The writer makes an immutable ' +
-  'update with `set`, which is counted, and waits for each acknowledgement. 1,000 edits come first, or as many as fit into 10 s, so that V8 has ' +
-  'compiled the code. With `local`, each record has local properties, as in React Flow. Yjs has a minimal server without storage. With plain ' +
-  'copies, there is no library, and each process spreads the map once. Memory is the heap and the buffers of each process after two edits. ' +
-  'A method runs in the writer and on the server. Function calls are those of the library’s JavaScript, as V8’s precise coverage counts them.'
+  '`NODE_ENV=production`, and the server stores in SQLite. The relay is not counted. A record is 60 bytes of JSON. The writer waits for each ' +
+  'acknowledgement. Unless a row names another call, it makes an immutable update with `set`, which is counted, and both users read the new ' +
+  'value. With `update`, nobody reads it, and a build without `update` spreads the object. `validate` accepts each edit, which is made with ' +
+  '`update`. A method spreads the object, in the writer and on the server. With `local`, each record has local properties, as in React Flow. In ' +
+  'Vue, both users have read every record, and the writer assigns a field. 1,000 edits come first, or as many as fit into 2 s, so that V8 has ' +
+  'compiled the code. Memory is the heap and the buffers of each process after its edits.'
 
 const PROCESS = fileURLToPath(new URL('edits-process.mjs', import.meta.url))
-const [YJS, COPIES] = ['Yjs', 'Plain copies']
-const WARM_UP = { turns: 10, ms: 10_000 }
-const TURN = { most: 100, ms: 1500 }
+const WARM_UP = { turns: 10, ms: 2000 }
+const TURN = { most: 100, ms: 250 }
 
 /**
  * The edits of a group take turns on the same document. There are as many removals as appends. A
- * `variant` is other data, which is compared with `data`.
+ * `variant` is another app, which is compared with `app`.
  */
 const GROUPS = [
-  { data: 'list', sizes: [100, 20_000], edits: ['one field'], peer: YJS },
-  { data: 'map', sizes: [10_000], edits: ['one field'], peer: COPIES },
-  { data: 'list', sizes: [100, 10_000], edits: ['append', 'remove', 'move within a list'] },
-  { data: 'local', sizes: [100, 10_000], edits: ['one field with `local`'] },
-  { data: 'columns', sizes: [100, 10_000], edits: ['move between lists'] },
-  { data: 'list', sizes: [5000], edits: ['a method'], variant: 'dates' },
+  {
+    app: 'list',
+    sizes: [100, 20_000],
+    edits: ['one field', 'append', 'remove', 'move within a list'],
+  },
+  { app: 'local', sizes: [100, 10_000], edits: ['one field with `local`'] },
+  { app: 'columns', sizes: [100, 10_000], edits: ['move between lists'] },
+  { app: 'object', holder: 'object', sizes: SIZES, edits: ['`update`', 'a spread'] },
+  { app: 'validate', holder: 'object', sizes: SIZES, edits: ['`update` with `validate`'] },
+  { app: 'method', holder: 'object', sizes: SIZES, edits: ['a method'] },
+  { app: 'map', holder: '`Map`', sizes: SIZES, edits: ['one field'] },
+  { app: 'Vue', variant: 'Pinia', sizes: [10_000], edits: ['an assignment'] },
 ]
 
 const startProcess = async (setup) => {
-  const child = fork(PROCESS, [JSON.stringify(setup)], { execArgv: ['--expose-gc'] })
+  const env = { ...process.env, CONFLUX_RELAY: setup.relay }
+  const child = fork(PROCESS, [JSON.stringify(setup)], { execArgv: ['--expose-gc'], env })
   const exited = once(child, 'exit')
   const failed = exited.then(() => Promise.reject(new Error(`the ${setup.role} has exited`)))
   failed.catch(() => {})
@@ -48,8 +56,9 @@ const startProcess = async (setup) => {
 
 const openRoom = async (setup) => {
   const server = await startProcess({ ...setup, role: 'server', storage: folderWith() })
-  const writer = await startProcess({ ...setup, role: 'writer', port: server.port })
-  const watcher = await startProcess({ ...setup, role: 'watcher', port: server.port })
+  const [writer, watcher] = await Promise.all(
+    ['writer', 'watcher'].map((role) => startProcess({ ...setup, role, port: server.port })),
+  )
   const processes = { writer, watcher, server }
   const cpu = async () => {
     const times = await Promise.all(Object.values(processes).map((it) => it.ask('cpu')))
@@ -60,6 +69,7 @@ const openRoom = async (setup) => {
     processes,
     /** Returns the CPU time per edit, in ms. */
     async turn(edit, limits) {
+      for (const user of [writer, watcher]) await user.ask('watch', edit)
       const before = await cpu()
       const count = await writer.ask('edit', edit, limits)
       await watcher.ask('catchUp')
@@ -71,68 +81,47 @@ const openRoom = async (setup) => {
   }
 }
 
-const BUILD_SUBJECTS = BUILDS.map(({ name, folder }) => ({ who: name, library: 'conflux', folder }))
-
-const measureGroup = async ({ results, rounds, quick }, { data, sizes, edits, peer, variant }) => {
-  const subjects = [...BUILD_SUBJECTS, ...(peer ? [{ who: peer, library: peer }] : [])]
-  const hasMethod = edits.includes('a method')
+const measureGroup = async ({ results, rounds, quick }, group) => {
+  const { holder = 'list', sizes, edits, variant } = group
   const rooms = []
-  for (const subject of subjects)
-    for (const size of sizes) {
-      rooms.push(await openRoom({ ...subject, data, size, hasMethod }))
-      if (variant) rooms.push(await openRoom({ ...subject, data: variant, size, hasMethod }))
-    }
+  for (const build of BUILDS)
+    for (const size of sizes)
+      for (const app of variant ? [group.app, variant] : [group.app])
+        rooms.push(await openRoom({ ...build, app, size }))
   // In short turns, because appends would otherwise make the small list large.
   for (const room of rooms) {
-    const end = performance.now() + WARM_UP.ms * edits.length
+    const end = performance.now() + WARM_UP.ms
     for (let turn = 0; turn < WARM_UP.turns && performance.now() < end; turn++)
       for (const edit of edits) await room.turn(edit, TURN)
   }
-  for (const round of rounds(quick ? 3 : 9)) {
+  for (const round of rounds(quick ? 1 : 5)) {
     for (const edit of edits) {
       const times = new Map()
       for (const room of inTurn(rooms, round)) times.set(room, await room.turn(edit, TURN))
-      for (const [{ who, size, data }, ms] of times) {
-        const count = size.toLocaleString('en')
-        const suffix = data === variant ? ` with ${variant}` : ''
-        const what = `${edit}, ${data === 'map' ? 'map' : 'list'} of ${count}${suffix}`
-        results.add(what, who, 'ms', ms, peer)
-        const small = rooms.find((room) => room.who === who && room.size < size)
-        if (small) results.add(`${what} vs. 100`, who, '×', ms / times.get(small))
-        const plain = data === variant && rooms.find((room) => room.who === who)
-        if (plain) results.add(`${what} vs. without`, who, '×', ms / times.get(plain))
+      for (const [room, ms] of times) {
+        const what = ofSize(variant ? `${edit} in ${room.app}` : edit, holder, room.size)
+        const first = rooms.find(({ name }) => name === room.name)
+        results.add(what, room.name, 'ms', ms)
+        if (room === first) continue
+        const baseline = variant ? '`useShared`' : first.size
+        results.add(`${what} vs. ${baseline}`, room.name, '×', ms / times.get(first))
       }
     }
   }
-  for (const room of rooms) await room.close()
-}
-
-const measureMemory = async ({ results }, subject) => {
-  const room = await openRoom({ ...subject, data: 'list', size: 100_000 })
-  await room.turn('one field', { most: 2, ms: 60_000 })
-  for (const [role, process] of Object.entries(room.processes))
-    results.add(`memory of the ${role}, list of 100,000`, room.who, 'MB', await process.ask('heap'))
-  await room.close()
-}
-
-const countCalls = async ({ results }, subject) => {
-  const room = await openRoom({ ...subject, data: 'list', size: 100, countsCalls: true })
-  const { writer } = room.processes
-  const edit = () => writer.ask('edit', 'one field', { most: 100, ms: 60_000 })
-  await edit()
-  await writer.ask('calls')
-  const count = await edit()
-  const calls = (await writer.ask('calls')) / count
-  results.add('function calls of the writer, list of 100', subject.who, 'calls', calls, YJS)
-  await room.close()
+  for (const { name, app, size, processes } of rooms)
+    if (app === 'object' && size === SIZES.at(-1))
+      for (const [role, process] of Object.entries(processes))
+        results.add(
+          ofSize(`memory of the ${role}`, holder, size),
+          name,
+          'MB',
+          await process.ask('heap'),
+        )
+  await Promise.all(rooms.map((room) => room.close()))
 }
 
 export default async (bench) => {
   const only = new RegExp(process.env.CONFLUX_ONLY ?? '')
   for (const group of GROUPS)
-    if (only.test(`${group.edits}, ${group.data}`)) await measureGroup(bench, group)
-  if (only.test('calls'))
-    for (const subject of [...BUILD_SUBJECTS, { who: YJS, library: YJS }])
-      await countCalls(bench, subject)
-  if (only.test('memory')) for (const subject of BUILD_SUBJECTS) await measureMemory(bench, subject)
+    if (only.test(`${group.edits}, ${group.app}`)) await measureGroup(bench, group)
 }

@@ -1,14 +1,13 @@
 // A visit to a shared board through a link, on a slow phone.
 import { readdirSync } from 'node:fs'
 import http from 'node:http'
-import { createRequire } from 'node:module'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { WebSocketServer } from 'ws'
 import { ENGINE, lockStep, openBoard } from '../browser/first-visit/lock-step.mjs'
 import { CARDS, buildPage, listen, serveBoard } from '../browser/first-visit/site.mjs'
 import { limitedLink } from '../network.mjs'
 import { BUILDS } from './builds.mjs'
+import { Y, attachHocuspocus } from './hocuspocus.mjs'
 import { FIRST_VIEW, HOCUSPOCUS } from './summary.mjs'
 import { inTurn } from './table.mjs'
 
@@ -21,24 +20,11 @@ const COMPETITORS = process.env.CONFLUX_COMPETITORS
 
 /** @returns {Promise<import('../browser/first-visit/site.mjs').Site>} */
 const serveHocuspocus = async () => {
-  const require = createRequire(`${COMPETITORS}/`)
-  const [Y, { Hocuspocus }] = [require('yjs'), require('@hocuspocus/server')]
-  const { Database } = require('@hocuspocus/extension-database')
-  const stored = new Map()
-  const database = new Database({
-    fetch: async ({ documentName }) => stored.get(documentName) ?? null,
-    store: async ({ documentName, state }) => void stored.set(documentName, state),
-  })
-  const rooms = new Hocuspocus({ quiet: true, extensions: [database] })
   const packages = readdirSync(COMPETITORS).map((name) => [name, path.join(COMPETITORS, name)])
   const server = http.createServer(
     await buildPage('bench/page/first-visit.js', Object.fromEntries(packages)),
   )
-  new WebSocketServer({ server }).on('connection', (socket, { url }) => {
-    const connection = rooms.handleConnection(socket, new Request(`http://127.0.0.1${url}`))
-    socket.on('message', (/** @type {Buffer} */ data) => connection.handleMessage(data))
-    socket.on('close', (code, reason) => connection.handleClose({ code, reason: `${reason}` }))
-  })
+  const { rooms, stored } = attachHocuspocus(server)
   return {
     port: await listen(server),
     async fill(room) {

@@ -1,12 +1,7 @@
 // What a handler costs that mutates a large list in Vue or Svelte.
-import { once } from 'node:events'
-import { readFile } from 'node:fs/promises'
-import { createServer } from 'node:http'
-import path from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { bundlePage } from '../browser/bundle-page.mjs'
 import { launch, openPage } from '../browser/support.mjs'
 import { BUILDS } from './builds.mjs'
+import { servePage } from './page-server.mjs'
 import { inTurn } from './table.mjs'
 
 export const compares =
@@ -19,28 +14,14 @@ const [TURNS, WARM_UP] = [5, 2]
 const WHAT = { tick: 'toggle all of', splice: 'five splices in' }
 const SCENARIOS = [
   ...['Vue', 'Svelte'].flatMap((app) => [
-    { app, handler: 'tick', length: 2500 },
     { app, handler: 'tick', length: 10_000 },
     { app, handler: 'splice', length: 10_000 },
   ]),
   { app: 'Pinia', handler: 'tick', length: 10_000 },
 ]
 
-/** Serves the page with one build of the package. */
-const serve = async ({ folder }) => {
-  const entry = fileURLToPath(new URL('page/mutations/mutations.js', import.meta.url))
-  const script = await bundlePage(entry, { alias: { 'conflux-wasm': folder }, minify: true })
-  const server = createServer(async ({ url }, response) => {
-    const type = { '.js': 'text/javascript', '.wasm': 'application/wasm' }[path.extname(url)]
-    response.setHeader('Content-Type', type ?? 'text/html')
-    if (!type) response.end('<body>')
-    else response.end(url === '/app.js' ? script : await readFile(path.join(folder, url)))
-  })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  return server
-}
-
 export default async ({ results, rounds }) => {
+  const serve = ({ folder }) => servePage("export * from './mutations/mutations.js'", folder)
   const [browser, ...servers] = await Promise.all([launch(), ...BUILDS.map(serve)])
   const subjects = [
     { who: NATIVE, server: servers[0] },
@@ -50,7 +31,7 @@ export default async ({ results, rounds }) => {
     for (const scenario of SCENARIOS)
       for (const { who, server, isShared } of inTurn(subjects, round)) {
         const context = await browser.newContext()
-        const page = await openPage(context, `http://127.0.0.1:${server.address().port}`)
+        const page = await openPage(context, server.origin)
         const run = async (setup) => (await import('/app.js')).measure(setup)
         const all = await page.evaluate(run, { ...scenario, isShared, turns: TURNS })
         const { app, handler, length } = scenario

@@ -10,10 +10,10 @@ export const compares =
   'Time from `perform` until a subscriber on the same node sees the committed action, in Node.js. The baseline is ' +
   'the npm package conflux 1.1.8 with the same options. It delivers messages with `setTimeout(0)` and sends entries ' +
   'with its heartbeats, at least every 50 ms. With 20,000 in flight it is stopped after a minute, so its rate is an ' +
-  'upper bound. The first burst runs in a new process, before V8 has optimized the code.'
+  'upper bound.'
 
-const OWN = 'conflux-wasm'
-const OLD = 'conflux 1.1.8'
+export const OWN = 'conflux-wasm'
+export const OLD = 'conflux 1.1.8'
 const packages = { [OWN]: imported, [OLD]: createRequire(`${process.env.CONFLUX_COMPETITORS}/`)('conflux') }
 
 const leads = (node) => (node.status ? node.status().role === 'leader' : node._gaggle.isLeader())
@@ -140,8 +140,8 @@ const flood = async ({ results }, _, { leader }) => {
  * What a program does that has just started: its first burst. Returns how many actions end in a second; `undefined` if not all
  * do.
  */
-const firstBurst = async (who) => {
-  const child = fork(fileURLToPath(import.meta.url), [FIRST_BURST, who], { silent: true })
+export const firstBurst = async (who, env) => {
+  const child = fork(fileURLToPath(import.meta.url), [FIRST_BURST, who], { silent: true, env })
   const took = await new Promise((resolve) => child.once('message', resolve).once('exit', () => resolve()))
   child.kill()
   return took && 2_000_000 / took
@@ -171,10 +171,6 @@ export default async (bench) => {
   process.removeAllListeners('warning')
   for (const round of bench.rounds()) {
     const order = round % 2 ? [OWN, OLD] : [OLD, OWN]
-    for (const who of order) {
-      const rate = await firstBurst(who)
-      if (rate) bench.results.add('3 nodes, first burst of 2,000', who, 'actions/s', rate, OLD)
-    }
     for (const size of [3, 5]) for (const who of order) await within(bench, who, size, measure)
     // Two rounds show whether it grows, and the old package takes long.
     if (round < (bench.quick ? 1 : 2)) for (const who of order) await within(bench, who, 3, history)

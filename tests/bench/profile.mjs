@@ -10,8 +10,7 @@ export const waitFor = async (isDone) => {
   while (!(await isDone())) await sleep(20)
 }
 
-export const openProfile = async () => {
-  const site = await serveSite()
+export const launchProfile = async () => {
   // Otherwise measuring memory waits up to 20 s for a garbage collection.
   const eager = '--enable-blink-features=ForceEagerMeasureMemory'
   const context = await chromium.launchPersistentContext('', {
@@ -28,20 +27,16 @@ export const openProfile = async () => {
     )
   return {
     cpuSeconds,
-    /**
-     * Opens a window with a module of page/apps. The result calls that module's functions in the
-     * tab.
-     */
-    async open(module) {
+    /** Opens a page in a new window. The result calls the functions of its module at `url`. */
+    async open(address, url) {
       // A tab behind another one paints once a second.
       const [page] = await Promise.all([
         context.waitForEvent('page'),
         session.send('Target.createTarget', { url: 'about:blank', newWindow: true }),
       ])
       page.on('pageerror', (error) => assert.fail(error))
-      await page.goto(`${site.origin}/app.html`)
+      await page.goto(address)
       pages.push(page)
-      const url = `/apps/${module}.js`
       const call =
         (name) =>
         (...args) =>
@@ -61,9 +56,16 @@ export const openProfile = async () => {
       })
     },
     closeTabs: () => Promise.all(pages.splice(0).map((page) => page.close())),
-    async close() {
-      await context.close()
-      site.close()
-    },
+    close: () => context.close(),
+  }
+}
+
+/** A profile whose `open` takes the name of a module of page/apps. */
+export const openProfile = async () => {
+  const [site, profile] = [await serveSite(), await launchProfile()]
+  return {
+    ...profile,
+    open: (module) => profile.open(`${site.origin}/app.html`, `/apps/${module}.js`),
+    close: () => profile.close().then(site.close),
   }
 }

@@ -157,8 +157,66 @@ const visits = (find) =>
     ]),
   )
 
+export const FULL_YJS = 'Yjs'
+export const SIZES = [100, 10_000, 100_000]
+export const ROOM_EDIT = 'a small edit in a room'
+export const TAB_EDIT = 'a small edit between tabs'
+export const ITEM_DRAG = 'a drag in an object of 10,000: paint in the other tab'
+export const KEY_UPLOAD = 'a key in a text: upload'
+export const KEY_DOWNLOAD = 'a key in a text: download of another user'
+export const FIRST_DOWNLOAD = 'download until the first edit is saved'
+export const FIRST_BURST = '3 nodes, first burst of 2,000'
+
+/** @type {(edit: string, holder: string, size: number) => string} */
+export const ofSize = (edit, holder, size) => `${edit}, ${holder} of ${size.toLocaleString('en')}`
+
+/** @param {Find} find */
+const edit = (find) => {
+  const besideYjs = table(
+    ['Scenario', 'Conflux', 'Yjs'],
+    [
+      ['CPU time of two pages for a small edit, in a room', ROOM_EDIT],
+      ['The same between tabs', TAB_EDIT],
+      ...SIZES.slice(1).map((size) => [
+        `The same in a room, for one of ${number(size)} records by id`,
+        ofSize('`useSharedItem`', 'object', size),
+      ]),
+      ['Until another tab paints a drag among 10,000 records by id', ITEM_DRAG],
+      ['Upload for a key in a text', KEY_UPLOAD],
+      ['Download of another user for that key', KEY_DOWNLOAD],
+      ['Download until the first edit in a room is saved', FIRST_DOWNLOAD],
+    ].map(([label, what]) => [
+      label,
+      ...['Conflux', FULL_YJS].map((who) => {
+        const row = find('pages', what, who)
+        return row.unit === 'ms' ? amount(row) : `${measured(row)} ${row.unit}`
+      }),
+    ]),
+  )
+  const bySize = table(
+    ['Edit of one record', ...SIZES.map((size) => `Among ${number(size)}`)],
+    [
+      ['`update` in an object by id', '`update`', 'object'],
+      ['The same with `validate`', '`update` with `validate`', 'object'],
+      ['A spread of the object, as with `useShared` in React', 'a spread', 'object'],
+      ['A method that spreads the object', 'a method', 'object'],
+      ['A copy of a `Map`', 'one field', '`Map`'],
+    ].map(([label, what, holder]) => [
+      label,
+      ...SIZES.map((size) => amount(find('edits', ofSize(what, holder, size), 'Conflux'))),
+    ]),
+  )
+  return [
+    'This table compares with a complete Yjs stack: y-indexeddb, an undo manager, and Hocuspocus or a BroadcastChannel\n' +
+      '([method](internals/benchmarks.md#pages)). Conflux edits the records by id with `useSharedItem`.',
+    besideYjs,
+    'This is the CPU time of a writer, a watcher and their server in Node.js ([method](internals/benchmarks.md#edits)):',
+    bySize,
+  ].join('\n\n')
+}
+
 /** The page's tables, by the names of their markers. */
-export const TABLES = { size, visits, workloads, rooms }
+export const TABLES = { size, visits, workloads, edit, rooms }
 
 /** @param {Find} find */
 export const panels = (find) =>

@@ -9,10 +9,9 @@ const compileSvelte = async ({ path }) => ({
   contents: compile(await readFile(path, 'utf8'), { filename: path }).js.code,
 })
 
-/** Bundles a page's script with the frameworks. It loads `/conflux-wasm/*` from its server. */
-export const bundlePage = async (file, options) => {
+/** Returns esbuild's files. The scripts load `/conflux-wasm/*` from their server. */
+export const bundleFiles = async (options) => {
   const { outputFiles } = await build({
-    entryPoints: [file],
     external: ['/conflux-wasm/*'],
     nodePaths: [path.resolve('node_modules')],
     plugins: [
@@ -24,5 +23,9 @@ export const bundlePage = async (file, options) => {
     ...options,
     alias: { 'conflux-wasm': packageDir, ...FRAMEWORKS, ...options?.alias },
   })
-  return outputFiles[0].text
+  return outputFiles
 }
+
+/** Bundles a page's script with the frameworks. */
+export const bundlePage = async (file, options) =>
+  (await bundleFiles({ entryPoints: [file], ...options }))[0].text

@@ -128,7 +128,6 @@ it('the performance page says who is ahead as the recorded run does', async () =
     ['open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux', 'Hocuspocus'],
     ['100 cursors, loopback: updates seen per cursor', 'Hocuspocus', 'Conflux'],
     ['gzipped', 'yjs and y-webrtc', 'conflux-wasm'],
-    ['one field, list of 100', 'Yjs', 'Conflux'],
     ['drag, 10,000 shapes: paint in the other tab', yjs, 'Conflux, `useShared`'],
     ['Vue, toggle all of 10,000: paint', 'Native state', 'Conflux'],
     ['upload per key', socket, 'Conflux'],

@@ -30,17 +30,22 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     if needs(options, "server") {
         programs::require(&["postgres", "openssl"])?;
     }
-    if compares_relays(options) {
-        let mut relays = Vec::new();
-        for build in &others {
-            relays.push(optimized_relay(build)?.display().to_string());
-        }
-        contests.env("CONFLUX_RELAYS", relays.join("\n"));
+    let mut relays = Vec::new();
+    for build in &others {
+        // The other contests do not count the relay's time.
+        let relay = if compares_relays(options) {
+            optimized_relay(build)?
+        } else {
+            build.join(format!("conflux-relay{EXE_SUFFIX}"))
+        };
+        relays.push(relay.display().to_string());
     }
+    contests.env("CONFLUX_RELAYS", relays.join("\n"));
     if needs(options, "services") || needs(options, "wakeups") {
         programs::require(&["postgres", "redis", "openssl"])?;
     }
-    let with_relay = "costly editor edits first-page network relay saving server services wakeups";
+    let with_relay =
+        "costly editor edits first-page network pages relay saving server services wakeups";
     if with_relay.split(' ').any(|contest| needs(options, contest)) {
         // Optimized, because its own speed is measured as well.
         step("building the relay");
@@ -78,14 +83,15 @@ fn needs(options: &Bench, contest: &str) -> bool {
     options.contests.is_empty() || options.contests.iter().any(|name| name == contest)
 }
 
-/// Whether a contest will run that gives each build its own relay.
+/// Whether a contest will run that measures each build's own relay.
 fn compares_relays(options: &Bench) -> bool {
     ["first-page", "network", "server"].iter().any(|contest| needs(options, contest))
 }
 
 /// Builds the commits to compare with. Returns their folders.
 fn other_builds(options: &Bench) -> Result<Vec<PathBuf>> {
-    if options.against.is_empty() && compares_relays(options) {
+    let of_edits = ["burst", "edits", "mutations", "pages"].iter().any(|it| needs(options, it));
+    if options.against.is_empty() && (of_edits || compares_relays(options)) {
         return Ok(vec![releases::build(releases::LAST)?]);
     }
     options.against.iter().map(|revision| releases::build(revision)).collect()

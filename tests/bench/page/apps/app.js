@@ -1,40 +1,20 @@
-// A tab that runs a workload on a store, and records when each input is painted. Times are in ms
-// since 1970.
+// A tab that runs a workload on a store, and records when each input is painted.
 import { STORES, reductions } from './stores.js'
+import { makeInputs, recordPaints, scheduleOf } from './timing.js'
 import { WORKLOADS } from './workloads.js'
 
 export { longestTask } from './tasks.js'
 
-const FRAME = 1000 / 60
-const now = () => performance.timeOrigin + performance.now()
-const until = (time) => new Promise((resolve) => setTimeout(resolve, Math.max(0, time - now())))
-
 let workload, setup, store
 
-/** Each paint, as the progress that it shows and its time. */
-const paints = []
-let onPaint
-let isDirty = false
-// A message that is sent in an animation frame arrives after the paint.
-const { port1: afterPaint, port2: beforePaint } = new MessageChannel()
-afterPaint.onmessage = ({ data: progress }) => {
-  paints.push([progress, now()])
-  onPaint?.()
-}
-
-const draw = () => {
-  isDirty = false
+const paints = recordPaints(() => {
   const [progress, text] = [store.progress(), store.text?.()]
   document.querySelector('output').value = progress
   const field = document.querySelector('textarea')
   if (text !== undefined && text !== field.value) field.value = text
-  beforePaint.postMessage(progress)
-}
-
-const changed = () => {
-  if (!isDirty) requestAnimationFrame(draw)
-  isDirty = true
-}
+  return progress
+})
+export const { painted, paintTimes } = paints
 
 /** Loads the code, which is not measured. */
 export const load = async (given) => {
@@ -47,20 +27,9 @@ export const load = async (given) => {
   workload = WORKLOADS[setup.workloadName]
 }
 
-/** When the first paint with this input happened. Waits for it. */
-export const painted = async (input) => {
-  while (!(paints.at(-1)?.[0] >= input)) await new Promise((resolve) => (onPaint = resolve))
-  return paints.find(([progress]) => progress >= input)[1]
-}
-
-export const paintTimes = async (count) => {
-  await painted(count)
-  return Array.from({ length: count }, (_, i) => paints.find(([progress]) => progress > i)[1])
-}
-
 /** Starts the store. The first tab creates the document. */
 export const start = async () => {
-  store = STORES[setup.store](workload, setup, changed)
+  store = STORES[setup.store](workload, setup, paints.changed)
   await store.loading
   if (!setup.isFirst) return
   await store.node?.ready
@@ -73,28 +42,9 @@ export const isSettled = () => {
   return !pending && (!/leader|follower/.test(role) || members.length - learners.length === 3)
 }
 
-/**
- * When the user makes each input. The jitter keeps them from falling at one point of each frame.
- */
-export const schedule = (begin) =>
-  Array.from(
-    { length: workload.inputs },
-    (_, i) => begin + i * workload.interval + (workload.interval && Math.random() * FRAME),
-  )
+export const schedule = (begin) => scheduleOf(workload, begin)
 
-/**
- * Makes the inputs. They wait if the page is busy, and that counts. Returns how many were not
- * skipped.
- */
-export const run = async (times) => {
-  let made = 0
-  for (let i = 0; i < times.length; i++, made++) {
-    if (i === 0 || workload.interval) await until(times[i])
-    if (workload.isCoalesced) while (times[i + 1] <= now()) i++
-    store.apply(workload.input(i + 1))
-  }
-  return made
-}
+export const run = (times) => makeInputs(workload, times, (n) => store.apply(workload.input(n)))
 
 export const reducerCalls = () => reductions.count
 
