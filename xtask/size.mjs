@@ -49,16 +49,16 @@ const LIMITS = [
   })),
   {
     name: 'angular: a document with avatars and cursors',
-    limit: 19_400,
+    limit: 19_750,
     code: `export { avatars, createShared, cursors } from './shared.js'
       export { injectDocument, sharedSignal, sharedStatus } from './angular.js'`,
   },
   { name: 'undo', limit: 3_450, code: "export * from './undo.js'" },
-  { name: 'text', limit: 15_400, code: "export * from './text.js'" },
+  { name: 'text', limit: 15_650, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
   { name: 'redux: the enhancer', limit: 68_500, code: `export { ${ENHANCER} } from './redux.js'` },
-  { name: 'zustand', limit: 64_000, code: "export { shared } from './zustand.js'" },
+  { name: 'zustand', limit: 64_100, code: "export { shared } from './zustand.js'" },
 ]
 
 /** @param {import('esbuild').BuildOptions} options */

@@ -3,7 +3,14 @@
 // An item's next version inherits them, as it would from a spread.
 import { isDeeplyFrozen } from '../common/freeze.js'
 import { matchParts } from '../sync/data/item-identity.js'
-import { MAX_DEPTH, isContainer, isPlain, map } from '../sync/data/values.js'
+import {
+  MAX_DEPTH,
+  isContainer,
+  isPlain,
+  isSameKind,
+  isSameList,
+  map,
+} from '../sync/data/values.js'
 
 /** @import { Scope } from '../sync/data/scope.js' */
 
@@ -23,18 +30,24 @@ const pair = (data, view, isItem) => {
 }
 
 /** @type {(a: any, b: any) => boolean} */
-const hasSameParts = (a, b) => Object.keys(a).every((key) => Object.is(a[key], b[key]))
+const hasSameParts = (a, b) =>
+  Array.isArray(a) ? isSameList(a, b) : Object.keys(a).every((key) => Object.is(a[key], b[key]))
 
 /** @type {(data: any, previous: any, scope: Scope, isItem?: boolean) => any} */
 export const toView = (data, previous, scope, isItem = false) => {
   if (!isContainer(data) || scope.depth > MAX_DEPTH) return data
   const known = viewOf.get(data)
   if (known && (!isItem || MARK in known)) return known
-  const matchOf = matchParts(dataOf.get(previous), data, scope)
+  const before = dataOf.get(previous)
+  const matchOf = matchParts(before, data, scope)
+  const [isAlike, isList] = [isSameKind(before, data), Array.isArray(data)]
   const copy = map(data, (part, key) => {
+    // A list that the app has set may have a frozen item, which needs a view.
+    const hasView = isAlike && part === before[key] && !(isList && previous[key] === part)
+    if (hasView) return previous[key]
     if (!isContainer(part)) return part
     const { source, scope } = matchOf(key)
-    return toView(part, previous?.[source], scope, Array.isArray(data) && isPlain(part))
+    return toView(part, previous?.[source], scope, isList && isPlain(part))
   })
   if (isItem)
     for (const symbol of Object.getOwnPropertySymbols({ ...previous }))
@@ -54,7 +67,8 @@ export const fromView = (value, above = []) => {
   if (known && (Object.isFrozen(value) || Object.keys(known).length === Object.keys(value).length))
     return known
   const isItem = Array.isArray(above.at(-1)) && isPlain(value)
-  const copy = map(value, (part) => fromView(part, [...above, value]))
+  const path = [...above, value]
+  const copy = map(value, (part) => fromView(part, path))
   pair(isItem || !hasSameParts(copy, value) ? copy : value, value, isItem)
   return dataOf.get(value)
 }

@@ -1,10 +1,10 @@
 // Converts between a store's mutable objects and the immutable data that `attach` needs. Whatever
 // has not changed keeps its identity, on both sides.
-import { MAX_DEPTH, isContainer, isSameList, map } from '../../sync/data/values.js'
+import { MAX_DEPTH, isContainer, isPlain, isSameList, map } from '../../sync/data/values.js'
 
 /** @type {(value: any) => boolean} */
 export const isMutable = (value) =>
-  isContainer(value) || [Date, Map, Set].some((it) => value instanceof it)
+  isContainer(value) || value instanceof Date || value instanceof Map || value instanceof Set
 
 /** @type {(value: any, copy: (part: any, key?: any) => unknown) => any} */
 export const copyWith = (value, copy) => {
@@ -76,9 +76,20 @@ export class StoreCopies {
    * @type {(value: any, path: unknown[]) => any}
    */
   copy(value, path) {
-    const copy = copyWith(value, (part) => this.toData(part, path))
     const last = this.lastData(value)
-    const data = last && isShallowEqual(last, copy) ? last : copy
+    /** @param {unknown} part */
+    const toData = (part) => this.toData(part, path)
+    let data
+    if (isPlain(value)) {
+      // Most objects have not changed, and making one costs more than comparing it.
+      const [keys, parts] = [Object.keys(value), Object.values(value).map(toData)]
+      const isSame =
+        last && isSameList(parts, Object.values(last)) && isSameList(keys, Object.keys(last))
+      data = isSame ? last : Object.fromEntries(keys.map((key, i) => [key, parts[i]]))
+    } else {
+      const copy = copyWith(value, toData)
+      data = last && isShallowEqual(last, copy) ? last : copy
+    }
     this.pair(value, data)
     return data
   }

@@ -1,9 +1,10 @@
 // Finds and replaces a value in an app's state, by a path such as `['cards', id, 'text']`.
+import { isDeeplyFrozen } from '../../common/freeze.js'
 import { badArgument } from '../../common/options.js'
 import { withParts } from '../../common/tables.js'
 import { ANY, DEEP, hasMisplacedDeep, parsePath } from './paths.js'
 import { allowsHoles, enter, idOf, isId } from './scope.js'
-import { isContainer, own } from './values.js'
+import { groupBy, isContainer, own } from './values.js'
 
 /** @import { Step } from './paths.js' */
 /** @import { Id, Scope } from './scope.js' */
@@ -33,6 +34,25 @@ const childOf = (value, key) => {
 
 /** @param {unknown} value */
 const hasItems = (value) => isContainer(value) || value instanceof Map
+
+/** An index of a list costs about as much as this many searches. */
+const SEARCHES = 4
+/** @type {WeakMap<object, { scope: Scope, searches: number, byId?: Map<string, number[]> }>} */
+const searched = /* @__PURE__ */ new WeakMap()
+
+/**
+ * The indexes of a list at which an item may have this id. When items shift, every bound field and
+ * every form looks for its own, so a frozen list that is searched often gets an index.
+ * @type {(list: unknown[], scope: Scope, id: Step) => Iterable<number>}
+ */
+const indexesOf = (list, scope, id) => {
+  const known = searched.get(list) ?? { scope, searches: 0 }
+  if (isDeeplyFrozen(list)) searched.set(list, known)
+  const hasSameIds = known.scope.rule === scope.rule && known.scope.key === scope.key
+  if (!hasSameIds || known.searches++ < SEARCHES) return list.keys()
+  known.byId ??= groupBy([...list.keys()], (i) => `${idOf(list[i], scope) ?? i}`)
+  return known.byId.get(`${id}`) ?? []
+}
 
 /**
  * The last property of the path may be missing, and so may a cell or a row of a grid.
@@ -82,7 +102,8 @@ export const findValue = (state, path, rootScope, previous, accepts = () => true
     if (found) return found
     // A list can have both the ids 1 and '1', or the id '*'. The exact one goes first.
     const others = []
-    for (const key of isList || isMap ? value.keys() : Object.keys(value)) {
+    const keys = isList && !isWildcard ? indexesOf(value, scope, step) : undefined
+    for (const key of keys ?? (isList || isMap ? value.keys() : Object.keys(value))) {
       const id = idAt(key)
       if (id === (step ?? '*')) found = visit(key)
       else if (matches(id)) others.push(key)

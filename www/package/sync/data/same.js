@@ -15,5 +15,11 @@ export const isSame = (a, b, depth = 0) => {
   if (Object.is(a, b)) return true
   const [one, other] = [unwrap(a), unwrap(b)]
   if (!isSameKind(one, other) || depth > MAX_DEPTH) return false
-  return Object.keys({ ...one, ...other }).every((key) => isSame(one[key], other[key], depth + 1))
+  /** @type {(_: unknown, key: any) => boolean} */
+  const differs = (_, key) => !isSame(one[key], other[key], depth + 1)
+  if (Array.isArray(one)) return (one.length > other.length ? one : other).findIndex(differs) < 0
+  return !(
+    Object.keys(one).some((key) => differs(one, key)) ||
+    Object.keys(other).some((key) => !Object.hasOwn(one, key) && differs(one, key))
+  )
 }

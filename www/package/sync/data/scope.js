@@ -209,11 +209,19 @@ export const enterShared = (scope, key) => {
 }
 
 /**
- * A copy without local properties. Throws `NOT_JSON` for what cannot be sent.
- * @type {(value: any, scope: Scope) => any}
+ * A copy without local properties. Throws `NOT_JSON` for what cannot be sent. With the same `copies`,
+ * the copies of two values share what the values share.
+ * @type {(value: any, scope: Scope, copies?: Map<unknown, unknown>) => any}
  */
-export const toShared = (value, scope) => {
+export const toShared = (value, scope, copies) => {
   if (value === null || typeof value === 'boolean' || isId(value)) return value
+  if (!copies || scope.local.length > 0) return copyShared(value, scope, copies)
+  if (!copies.has(value)) copies.set(value, copyShared(value, scope, copies))
+  return copies.get(value)
+}
+
+/** @type {typeof toShared} */
+const copyShared = (value, scope, copies) => {
   if (scope.depth > MAX_DEPTH)
     throw cannotSync(
       scope,
@@ -223,11 +231,14 @@ export const toShared = (value, scope) => {
   if (Array.isArray(value)) spend(2 * value.length)
   if (Array.isArray(value))
     return Array.from(value, (item, i) =>
-      isId(item) ? item : toShared(itemAt(value, i, scope), enterItem(scope, item, i)),
+      isId(item) ? item : toShared(itemAt(value, i, scope), enterItem(scope, item, i), copies),
     )
   if (isPlain(value))
     return Object.fromEntries(
-      sharedKeys(value, scope).map((key) => [key, toShared(value[key], enterShared(scope, key))]),
+      sharedKeys(value, scope).map((key) => [
+        key,
+        toShared(value[key], enterShared(scope, key), copies),
+      ]),
     )
   throw cannotSync(
     scope,

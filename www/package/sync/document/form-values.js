@@ -82,7 +82,10 @@ const withLocalChanges = (merged, from, to, scope) => {
 export const mergeForm = (form, found, scope) => {
   const converter = new Converter([{ name: 'value', path: [], scope, isSynced: true }])
   const json = [form.from, form.to, found?.value].map((value) => converter.toJson({ value }).value)
-  const [from, to, current] = json.map((it) => (it === undefined ? it : toShared(it, scope)))
+  const copies = new Map()
+  const [from, to, current] = json.map((it) =>
+    it === undefined ? it : toShared(it, scope, copies),
+  )
   // An empty `from`, such as `''`, stands for a value that has never existed.
   const isDeleted = !found || (current === undefined && Boolean(from))
   const merged = mergeValues({ from, to, current, isDeleted, texts: form.texts }, scope)

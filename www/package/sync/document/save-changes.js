@@ -1,9 +1,10 @@
 // `saveChanges` checks and copies its arguments. The engine does the rest: see form-saves.js.
+import { isDeeplyFrozen } from '../../common/freeze.js'
 import { badArgument, invalidArgument } from '../../common/options.js'
 import { internalsOf } from '../../common/source.js'
 import { checkedPath } from '../data/app-path.js'
 import { spellPath } from '../data/paths.js'
-import { isContainer, isPlain } from '../data/values.js'
+import { MAX_DEPTH, isContainer, isPlain, map } from '../data/values.js'
 import { DATA, toData } from '../data/without-proxies.js'
 
 /** @import * as api from '../../types/shared.js' */
@@ -16,8 +17,22 @@ import { DATA, toData } from '../data/without-proxies.js'
 const isLive = (value, above = []) =>
   Boolean(value?.[DATA]) ||
   (isContainer(value) &&
+    !isDeeplyFrozen(value) &&
     !above.includes(value) &&
     Object.values(value).some((part) => isLive(part, [...above, value])))
+
+/**
+ * A copy that the form cannot change. The document's own parts keep their identity, so that no
+ * comparison looks inside them.
+ * @type {(value: any, above?: unknown[]) => any}
+ */
+const snapshot = (value, above = []) => {
+  if (isDeeplyFrozen(value)) return value
+  if (!isContainer(value) || value[DATA] || above.includes(value) || above.length > MAX_DEPTH)
+    return toData(value, above)
+  const path = [...above, value]
+  return map(value, (part) => snapshot(part, path))
+}
 
 /** @type {typeof api.saveChanges} */
 export const saveChanges = (shared, path, values) => {
@@ -32,7 +47,7 @@ export const saveChanges = (shared, path, values) => {
     )
   // Like any edit, this reopens a released document, and throws during server rendering.
   shared.set({})
-  const [from, to] = [toData(values.from), toData(values.to)]
+  const [from, to] = [snapshot(values.from), snapshot(values.to)]
   const dropped = { path: spellPath(steps).map(String), value: to }
   document.save({ path: steps, from, to, dropped })
 }
