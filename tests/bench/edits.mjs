@@ -41,7 +41,8 @@ const GROUPS = [
 
 const startProcess = async (setup) => {
   const env = { ...process.env, CONFLUX_RELAY: setup.relay }
-  const child = fork(PROCESS, [JSON.stringify(setup)], { execArgv: ['--expose-gc'], env })
+  const execArgv = ['--expose-gc', '--disable-warning=ExperimentalWarning']
+  const child = fork(PROCESS, [JSON.stringify(setup)], { execArgv, env })
   const exited = once(child, 'exit')
   const failed = exited.then(() => Promise.reject(new Error(`the ${setup.role} has exited`)))
   failed.catch(() => {})
@@ -90,6 +91,8 @@ const measureGroup = async ({ results, rounds, quick }, group) => {
         rooms.push(await openRoom({ ...build, app, size }))
   // In short turns, because appends would otherwise make the small list large.
   for (const room of rooms) {
+    // The first edit also indexes the data.
+    await room.turn(edits[0], { ...TURN, most: 1 })
     const end = performance.now() + WARM_UP.ms
     for (let turn = 0; turn < WARM_UP.turns && performance.now() < end; turn++)
       for (const edit of edits) await room.turn(edit, TURN)
