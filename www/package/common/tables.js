@@ -8,7 +8,7 @@ import { globalMap } from './global-map.js'
 /** @type {WeakMap<object, Rows>} */
 export const tables = /* @__PURE__ */ globalMap('tables')
 /**
- * The plain objects and maps that a table was made of.
+ * The plain objects and maps that have the same contents as a table.
  * @type {WeakMap<object, Rows>}
  */
 export const twins = /* @__PURE__ */ globalMap('twins')

@@ -3,10 +3,10 @@
 // A table's object or `Map` is built when the app first reads it: an object that has a table in it becomes a
 // copy with a getter. A value that the app makes of such an object becomes a table again, and keeps its
 // identity for the app.
-import { differenceOf, keysOf, largeDifference } from '../../common/difference.js'
+import { differenceOf, keysOf, largeDifference, rememberKeys } from '../../common/difference.js'
 import { freeze, holdsTable, markFrozen } from '../../common/freeze.js'
 import { globalMap } from '../../common/global-map.js'
-import { originals, tables } from '../../common/tables.js'
+import { originals, tables, twins } from '../../common/tables.js'
 import { encodeKey } from './map-keys.js'
 import { Rows } from './rows.js'
 import { isId } from './scope.js'
@@ -20,6 +20,10 @@ const shown = /* @__PURE__ */ globalMap('shown')
 const pair = (original, plain) => {
   shown.set(original, plain)
   originals.set(plain, original)
+  // A binding may compare two versions of what the app sees.
+  const rows = tables.get(original)
+  if (rows && !holdsTable(rows.chunks)) twins.set(plain, rows)
+  if (rows && !(plain instanceof Map)) rememberKeys(plain, rows.keys)
 }
 
 /**
