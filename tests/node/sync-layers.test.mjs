@@ -6,7 +6,8 @@ import { it } from 'node:test'
 const root = new URL('../../www/package/sync/', import.meta.url)
 const LAYERS = [
   ['data'],
-  ['merge', 'patches'],
+  ['merge'],
+  ['patches'],
   ['node'],
   ['replica'],
   ['document', 'store', 'text'],
