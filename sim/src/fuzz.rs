@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use conflux::client::{Client, Perform};
+use conflux::flow::{Flow, Frame, Side};
 use conflux::formation::{self, Formation, Member, Plan, Refusal, Set};
 use conflux::host::options::{self, Value};
 use conflux::host::transport;
@@ -24,8 +25,9 @@ use serde::ser::{Serialize, SerializeTuple as _, Serializer};
 pub type Target = (&'static str, fn(&[u8]));
 
 /// Every target.
-pub const TARGETS: [Target; 6] = [
+pub const TARGETS: [Target; 7] = [
     ("frame", frame),
+    ("compact", compact),
     ("node", node),
     ("forming", forming),
     ("envelope", envelope),
@@ -116,6 +118,31 @@ pub fn frame(data: &[u8]) {
         again.extend(more);
     }
     assert_eq!(again, messages);
+}
+
+/// The compact form: a frame must arrive as it was sent, and the input itself must be read or refused.
+/// The first byte chooses the sender, and the message in which the rest is wrapped.
+pub fn compact(data: &[u8]) {
+    let Some((first, rest)) = data.split_first() else { return };
+    let [from, to] =
+        if first % 2 == 0 { [Side::Guest, Side::Relay] } else { [Side::Relay, Side::Guest] };
+    let [mut sender, mut receiver] = [from, to].map(|side| Flow::new(side, wire::MAX_FRAME));
+    let probe = receiver.poll(0, &mut |_| None).expect("a flow starts with a probe");
+    sender.receive(0, probe.as_slice()).expect("our own probe");
+
+    let change = [br#"{"type":"@@conflux/change","#, rest].concat();
+    let perform =
+        conflux::encode::encode(&([1, 1, 0, 2, 0, 0, 0, 0, 1, 1, 0_u8], Blob::from(change)));
+    // As it is; as a perform or a proposal; as records; as the change of a perform.
+    let messages = [rest, &[&[1, 1], rest].concat(), &[&[3, 2], rest].concat(), &perform];
+    let header = Header { cluster: 1, set: 2, from: 3, to: u64::from(first / 8 % 2), version: 1 };
+    let frame = Blob::from(wire::repack(header, messages[usize::from(first / 2 % 4)]));
+    let (mut pending, mut arrived) = (vec![Frame::opaque(frame.clone()); 2], Vec::new());
+    while let Some(message) = sender.poll(0, &mut |_| pending.pop()) {
+        arrived.extend(receiver.receive(0, message.as_slice()).expect("our own message"));
+    }
+    assert_eq!(arrived, [frame.clone(), frame]);
+    drop(receiver.receive(0, &[&[2 + first / 16 % 3], rest].concat()));
 }
 
 /// Envelopes, which the relay opens: an opened envelope must be the same after it was sealed again.

@@ -8,7 +8,8 @@
 //! - **Presence** and **bulk** frames are written only as fast as the other side acknowledges them.
 //!   While presence waits, newer values replace older ones.
 //!
-//! A small ordered frame is written as it is. Every other frame is cut into segments, so that the
+//! Ordered frames travel in a compact form, which omits what the connection has carried before. A small
+//! one is written as one message. Every other frame is cut into segments, so that the
 //! lanes can interleave, and so that both sides see a slow transfer make progress. Nothing is resent:
 //! a connection loses nothing, and the next one starts with a new [`Flow`].
 //!
@@ -16,12 +17,14 @@
 //!
 //! - `segment`: the format
 //! - `codec`: compression, and its limits
+//! - `compact`: the compact form
 //! - `frame`: which lane a frame belongs to
 //! - `queue`: the frames that wait
 //! - `window`: how much presence and bulk may be in flight
 //! - `sender`, `receiver`: cutting frames into segments, and reassembling them
 
 mod codec;
+mod compact;
 mod frame;
 mod queue;
 mod receiver;
@@ -29,10 +32,11 @@ mod segment;
 mod sender;
 mod window;
 
+use self::compact::{Packer, Unpacker, Uploads, is_compact};
 pub use self::frame::Frame;
 pub use self::queue::Queue;
 use self::receiver::Receiver;
-use self::segment::{Ack, Segment};
+use self::segment::{Ack, READS_COMPACT, Segment};
 pub use self::segment::{Lane, Side};
 use self::sender::Sender;
 use crate::encode::encode;
@@ -46,13 +50,18 @@ pub struct Flow {
     receiver: Receiver,
     /// The acknowledgement that is due.
     ack: Option<Ack>,
+    /// Set once the other side has said that it reads the compact form.
+    packer: Option<Packer>,
+    unpacker: Unpacker,
+    uploads: Uploads,
 }
 
 impl Flow {
     /// `max_frame` limits the size of a reassembled frame, in bytes.
     pub fn new(side: Side, max_frame: usize) -> Self {
         let receiver = Receiver::new(side, max_frame);
-        Self { sender: Sender::new(side), receiver, ack: None }
+        let (unpacker, uploads) = Default::default();
+        Self { sender: Sender::new(side), receiver, ack: None, packer: None, unpacker, uploads }
     }
 
     /// Handles a WebSocket message, and returns the frames that it completes. Call [`Flow::poll`]
@@ -64,26 +73,51 @@ impl Flow {
         if message.starts_with(&MAGIC) {
             return Ok(vec![message.into()]);
         }
-        match postcard::from_bytes(message).map_err(|_| WireError::Malformed)? {
+        if is_compact(message) {
+            return self.unpack(message);
+        }
+        let (segment, rest) =
+            postcard::take_from_bytes(message).map_err(|_| WireError::Malformed)?;
+        if rest == READS_COMPACT {
+            self.packer.get_or_insert_default();
+        }
+        match segment {
             Segment::Ack(ack) => {
                 self.sender.window.acknowledge(now, ack);
                 Ok(Vec::new())
             }
             Segment::Data { number, lane, end, bytes } => {
                 self.ack = number.map(|number| Ack { number, time: now }).or(self.ack);
-                self.receiver.add(lane, bytes, end)
+                let frames = self.receiver.add(lane, bytes, end)?;
+                match frames.first().map(Blob::as_slice) {
+                    Some(frame) if lane == Lane::Ordered && is_compact(frame) => self.unpack(frame),
+                    _ => Ok(frames),
+                }
             }
         }
+    }
+
+    fn unpack(&mut self, message: &[u8]) -> Result<Vec<Blob>, WireError> {
+        let frame = self.unpacker.unpack(message, self.sender.side, &mut self.uploads);
+        Ok(vec![frame.ok_or(WireError::Malformed)?.into()])
     }
 
     /// The next WebSocket message to write now. `pop` is [`Queue::pop`]: the relay shares the queue
     /// with another thread, which must not wait for compression.
     #[must_use]
     pub fn poll(&mut self, now: Time, pop: &mut dyn FnMut(Lane) -> Option<Frame>) -> Option<Blob> {
-        match self.ack.take() {
-            Some(ack) => Some(encode(&Segment::Ack(ack)).into()),
-            None => self.sender.poll(now, pop),
+        if let Some(ack) = self.ack.take() {
+            return Some(encode(&Segment::Ack(ack)).into());
         }
+        let side = self.sender.side;
+        self.sender.poll(now, &mut |lane| {
+            let frame = pop(lane)?;
+            let packer = self.packer.as_mut().filter(|_| lane == Lane::Ordered);
+            match packer.and_then(|it| it.pack(frame.bytes().as_slice(), side, &mut self.uploads)) {
+                Some(message) => Some(Frame::opaque(message.into())),
+                None => Some(frame),
+            }
+        })
     }
 
     /// Whether the other side waits for an acknowledgement.

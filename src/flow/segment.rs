@@ -4,6 +4,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::raft::Time;
 
+/// Follows the first segment of a side that reads the compact form. The other side sends frames as they
+/// are until then.
+pub(super) const READS_COMPACT: &[u8] = &[1];
+
 /// A side of the connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {

@@ -1,13 +1,13 @@
 //! Chooses the lane that sends next, and cuts its frame into segments.
 
 use super::frame::Frame;
-use super::segment::{BlockEnd, Lane, Segment, Side};
+use super::segment::{BlockEnd, Lane, READS_COMPACT, Segment, Side};
 use super::window::Window;
 use crate::encode::encode;
 use crate::raft::{Blob, Time};
 
 /// An ordered frame below this size is sent as it is, in bytes.
-const SMALL_FRAME: usize = 4 << 10;
+pub(super) const SMALL_FRAME: usize = 4 << 10;
 /// The largest segment, in bytes. It takes two seconds at 64 kbit/s, which is within all timeouts.
 const MAX_SEGMENT: usize = 16 << 10;
 /// The same on a local network, where each message costs more than its bytes. Proxies pass 64 KB.
@@ -38,7 +38,7 @@ impl Transfer {
 
 #[derive(Debug)]
 pub(super) struct Sender {
-    side: Side,
+    pub(super) side: Side,
     pub(super) window: Window,
     /// By lane.
     transfers: [Option<Transfer>; 3],
@@ -62,7 +62,8 @@ impl Sender {
         self.next_batch.take_if(|at| *at <= now);
         if self.window.requests == 0 {
             // An empty segment measures the idle round trip.
-            return Some(self.segment(now, Lane::Ordered, &[], None));
+            let probe = self.segment(now, Lane::Ordered, &[], None);
+            return Some([probe.as_slice(), READS_COMPACT].concat().into());
         }
         let max = if self.window.is_fast() { MAX_LOCAL_SEGMENT } else { MAX_SEGMENT };
         if let Some(transfer) = self.take_transfer(now, Lane::Ordered, pop) {

@@ -28,7 +28,7 @@ pub const MAX_FRAME: usize = 1 << 20;
 pub const TARGET_FRAME: usize = 64 << 10;
 
 /// The place of the checksum in a frame.
-const SUM: std::ops::Range<usize> = 4..8;
+pub(crate) const SUM: std::ops::Range<usize> = 4..8;
 
 /// The sender and the receiver of a frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

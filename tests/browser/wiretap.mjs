@@ -19,8 +19,9 @@ export const readFlow = (onBlock) => {
     const parts = lanes[number()]
     const end = number() && { isCompressed: number(), endsFrame: number() }
     const length = number()
-    if (at + length !== message.length) throw new Error('this is not a segment')
-    parts.push(message.subarray(at))
+    // The first segment is empty, and a byte follows it.
+    if (length > 0 && at + length !== message.length) throw new Error('this is not a segment')
+    parts.push(message.subarray(at, at + length))
     if (!end) return
     const block = Buffer.concat(parts.splice(0))
     onBlock(end.isCompressed ? inflateRawSync(block) : block, Boolean(end.isCompressed))

@@ -215,7 +215,7 @@ fn damaged_messages_are_refused_without_a_panic() {
 #[test]
 fn the_format_stays_the_same() {
     let mut guest = Flow::new(Side::Guest, usize::MAX);
-    assert_eq!(guest.poll(0, &mut |_| None).unwrap().as_slice(), [1, 1, 1, 0, 0, 0]);
+    assert_eq!(guest.poll(0, &mut |_| None).unwrap().as_slice(), [1, 1, 1, 0, 0, 0, 1]);
     // Segment 5 is a batch of two frames.
     let batch = [1, 1, 5, 1, 1, 0, 1, 4, 1, b'a', 1, b'b'];
     assert_eq!(guest.receive(9, &batch), Ok(vec!["a".into(), "b".into()]));

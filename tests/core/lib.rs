@@ -7,6 +7,7 @@
 mod changed_reducers;
 mod checks;
 mod common;
+mod compact;
 mod connection;
 mod deployments;
 mod elastic;

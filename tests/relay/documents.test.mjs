@@ -150,33 +150,90 @@ it('refuses options that it would ignore', async (t) => {
     })
 })
 
-it('a key in a long text sends under 600 bytes, and the server has a string', async (t) => {
-  const [column, id] = [randomUUID(), randomUUID()]
-  const shared = { ...board, merge: { 'columns.*.cards.*.text': { kind: 'text' } } }
-  const server = await serve(t, { shared })
-  let bytes = 0
+/** A page whose `measure` returns the bytes of binary messages that an edit causes. */
+const countingPage = async (t, server, shared) => {
+  let [socket, up, down] = [undefined, 0, 0]
   class Counting extends WebSocket {
+    constructor(...args) {
+      super(...args)
+      socket = this.on('message', (data, isBinary) => (down += isBinary ? data.byteLength : 0))
+    }
+
     send(data) {
-      // The other frames are heartbeats.
-      if (Buffer.from(data).includes('dispatch')) bytes += Buffer.byteLength(data)
+      up += data.byteLength ?? 0
       super.send(data)
     }
   }
   const channel = { url: `${server.site}/conflux`, headers: { cookie: 'ann' }, WebSocket: Counting }
   const page = await visit(t, server, { ...shared, channel })
+  const measure = async (edit) => {
+    up = down = 0
+    await edit()
+    await page.settled()
+    return { up, down }
+  }
+  return Object.assign(page, { measure, cut: () => socket.terminate() })
+}
+
+/** The first edit defines its path, and a slow machine may add a probe to any other. */
+const usualBytes = async (page, edit) => {
+  const sizes = []
+  for (let i = 0; i < 11; i++) sizes.push(await page.measure(() => edit(i)))
+  const median = (key) => sizes.map((it) => it[key]).sort((a, b) => a - b)[5]
+  return { up: median('up'), down: median('down') }
+}
+
+it('a small edit takes few bytes in each direction, also after a reconnect', async (t) => {
+  const shared = { ...board, merge: { title: { kind: 'text' } } }
+  const server = await serve(t, { shared })
+  const [ann, bob] = [await countingPage(t, server, shared), await countingPage(t, server, shared)]
+  await ann.settled(ann.set('cards', [{ id: randomUUID(), x: 0, y: 0 }]))
+  const field = fieldAt(ann, 'title')
+  const edits = {
+    key: () => field.type('a'),
+    number: (i) => ann.set('count', i),
+    drag: (i) => ann.set('cards', ([card]) => [{ ...card, x: i + 0.5, y: i + 100 }]),
+  }
+  for (const round of ['first', 'reconnected']) {
+    for (const [name, edit] of Object.entries(edits)) {
+      const { up, down } = await usualBytes(ann, edit)
+      const watched = await usualBytes(bob, async (i) => {
+        const before = JSON.stringify(bob.get())
+        edit(i)
+        await eventually(() => JSON.stringify(bob.get()) !== before)
+      })
+      const sizes = `${round} ${name}: ${up} up, ${down} back, ${watched.down} to a watcher`
+      t.diagnostic(sizes)
+      assert.ok(up > 0 && up <= 45 && down <= 32 && watched.down <= 45, sizes)
+    }
+    for (const page of [ann, bob]) page.cut()
+  }
+  await eventually(() => bob.get().title === 'a'.repeat(44))
+  assert.deepEqual(bob.get(), ann.get())
+})
+
+it('a large change is not sent back to its author', async (t) => {
+  const page = await countingPage(t, await serve(t, { shared: board }), board)
+  await page.settled(page.set('title', 'Plan'))
+  const title = Array.from({ length: 1_000 }, () => randomUUID()).join()
+  const { up, down } = await page.measure(() => page.set('title', title))
+  assert.ok(up > 15_000 && down < 500, `${up} up, ${down} back`)
+})
+
+it('a key in a long text sends under 60 bytes, and the server has a string', async (t) => {
+  const [column, id] = [randomUUID(), randomUUID()]
+  const shared = { ...board, merge: { 'columns.*.cards.*.text': { kind: 'text' } } }
+  const server = await serve(t, { shared })
+  const page = await countingPage(t, server, shared)
   const field = fieldAt(page, ['columns', '*', 'cards', id, 'text'])
   for (const character of 'a字') {
     page.set('columns', [{ id: column, cards: [{ id, text: character.repeat(100_000) }] }])
     await page.settled()
-    const sizes = []
-    for (const key of character.repeat(10)) {
-      bytes = 0
-      field.setSelectionRange(50_000).type(key)
-      await page.settled()
-      sizes.push(bytes)
-    }
-    t.diagnostic(`${character}: ${sizes}`)
-    assert.ok(Math.min(...sizes) > 0 && Math.max(...sizes) < 600, `${sizes}`)
+    const { up } = await usualBytes(page, (i) =>
+      field.setSelectionRange(50_000 + i).type(character),
+    )
+    // A WebSocket adds 6.
+    assert.ok(up > 0 && up + 6 < 60, `${character}: ${up}`)
   }
   const { state } = await (await server.fetch('/api/rooms/r/state?latest=true')).json()
   for (const { columns } of [state.doc, (await server.read('r')).state])

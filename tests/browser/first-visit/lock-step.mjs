@@ -9,7 +9,7 @@ import { listen } from './site.mjs'
 /**
  * @typedef {object} Held
  * @property {string} name A request's path, a built file's name without its hash, `socket`, or what
- *   `nameOf` returns for a message.
+ *   `namer` calls a message.
  * @property {Buffer} [data] A message's content.
  * @property {() => void} send
  */
@@ -17,11 +17,20 @@ import { listen } from './site.mjs'
 /** What a first view must not need: the engine's scripts, its `.wasm` file and the socket. */
 export const ENGINE = ['sharedengine.js', 'conflux.js', 'offline.js', 'conflux_room.wasm', 'socket']
 
-/** Reads the receiver from a frame's header: `to` is its fourth number (src/wire/mod.rs). */
-const nameOf = (message) => {
-  const frame = /Cfx[^]{5}(?:[\x80-\xff]*[^\x80-\xff]){3}([^])/.exec(message.toString('latin1'))
-  if (!frame) return 'message'
-  return frame[1] === '\0' ? 'frame for the relay' : 'frame for the judge'
+/**
+ * Returns a function that names the messages of one socket by the receiver in their header, which
+ * starts with the room's hash, and has `to` as its fourth number (src/wire/mod.rs). The first frame
+ * is whole. A compact one has a header only if that is new (src/flow/compact).
+ */
+const namer = () => {
+  let room
+  return (message) => {
+    const text = message.toString('latin1')
+    room ??= /Cfx[^]{5}([\x80-\xff]*[^])/.exec(text)?.[1]
+    if (!room || !text.includes(room)) return 'message'
+    const [, to] = /^(?:[\x80-\xff]*[^]){3}([^])/.exec(text.slice(text.indexOf(room)))
+    return to === '\0' ? 'frame for the relay' : 'frame for the judge'
+  }
 }
 
 /** Starts the proxy for a port on 127.0.0.1. `bytes` counts the bodies and messages for the page. */
@@ -45,6 +54,7 @@ export const lockStep = async (port) => {
   server.on('upgrade', (request, socket, head) => {
     const { host, origin } = request.headers
     const join = (page, upstream) => {
+      const nameOf = namer()
       page.on('message', (data, binary) =>
         hold(nameOf(data), () => upstream.send(data, { binary }), data),
       )

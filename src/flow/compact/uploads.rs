@@ -1,0 +1,68 @@
+//! The requests of a guest that may come back as its actions.
+//!
+//! The guest says which frames both sides keep, and the relay says when they forget them. So the
+//! guest has every upload that the relay can refer to, whatever is in flight.
+
+use super::format::{Part, PerformId, Role};
+
+/// The largest frame that is kept, in bytes. None is added once the uploads have this size together.
+const MAX_BYTES: usize = 512 << 10;
+/// Nor is one added once there are this many.
+const MAX_COUNT: usize = 256;
+
+/// Oldest first, each with its arguments from the first one on.
+#[derive(Debug, Default)]
+pub(crate) struct Uploads {
+    list: Vec<(PerformId, Vec<u8>)>,
+    bytes: usize,
+}
+
+impl Uploads {
+    pub(super) fn len(&self) -> usize {
+        self.list.len()
+    }
+
+    pub(super) fn is_full(&self) -> bool {
+        self.bytes >= MAX_BYTES || self.list.len() >= MAX_COUNT
+    }
+
+    /// Keeps the requests of a frame whose argument looks like an action. Returns whether it has kept
+    /// any. The relay has no more uploads than the guest, so it keeps whatever the guest has kept.
+    pub(super) fn keep(&mut self, frame: &[u8], parts: &[Part]) -> bool {
+        if self.is_full() || frame.len() > MAX_BYTES {
+            return false;
+        }
+        let count = self.list.len();
+        for Part { range, role } in parts {
+            if let Role::Request(id) = role
+                && let [b'[', action @ ..] = &frame[range.clone()]
+                && action.starts_with(br#"{"type":"#)
+            {
+                self.bytes += action.len();
+                self.list.push((*id, action.to_vec()));
+            }
+        }
+        self.list.len() > count
+    }
+
+    /// The index of a perform's upload, and how many bytes of its action the upload has. That is all
+    /// or nothing, apart from the closing brackets: the judge drops a change's last properties.
+    pub(super) fn find(&self, id: PerformId, mut action: &[u8]) -> Option<(usize, usize)> {
+        let index = self.list.iter().position(|(other, _)| *other == id)?;
+        while let [rest @ .., b'}' | b']'] = action {
+            action = rest;
+        }
+        Some((index, if self.list[index].1.starts_with(action) { action.len() } else { 0 }))
+    }
+
+    /// Returns an upload, and forgets it and all earlier ones.
+    pub(super) fn take(&mut self, index: usize) -> Option<Vec<u8>> {
+        self.list.get(index)?;
+        let mut upload = Vec::new();
+        for _ in 0..=index {
+            upload = self.list.remove(0).1;
+            self.bytes -= upload.len();
+        }
+        Some(upload)
+    }
+}
