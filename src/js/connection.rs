@@ -35,8 +35,6 @@ impl CoreConnection {
     pub fn handle(&mut self, event: &str, now: f64, detail: &JsValue) -> Vec<JsValue> {
         let (it, now, mut actions) = (&mut self.connection, now as Time, Vec::new());
         match event {
-            "heard" => it.heard(now),
-            "said" => it.said(now),
             "performed" => it.performed(),
             "reconnect" => actions = it.reconnect(now),
             "advanced" => it.advanced(now),
@@ -58,9 +56,22 @@ impl CoreConnection {
         names(actions)
     }
 
-    /// See [`Connection::deadline`].
-    pub fn deadline(&self) -> Option<f64> {
-        self.connection.deadline().map(|at| at as f64)
+    /// See [`Connection::heard`]. Returns the deadline. Each message causes this call or the next, so
+    /// they pass only numbers.
+    pub fn heard(&mut self, now: f64) -> f64 {
+        self.connection.heard(now as Time);
+        self.deadline()
+    }
+
+    /// See [`Connection::said`]. Returns the deadline.
+    pub fn said(&mut self, now: f64) -> f64 {
+        self.connection.said(now as Time);
+        self.deadline()
+    }
+
+    /// See [`Connection::deadline`]. It is infinite if there is none.
+    pub fn deadline(&self) -> f64 {
+        self.connection.deadline().map_or(f64::INFINITY, |at| at as f64)
     }
 
     /// Starts the flow of a new socket.

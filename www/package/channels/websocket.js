@@ -178,8 +178,8 @@ export const websocket = (options, platform, report, isRoom, relation) => {
 
   /**
    * Tells the core what has happened, does what it wants, and sets the timer.
-   * @param {'start' | 'got_token' | 'opened' | 'heard' | 'said' | 'woke' | 'ended' | 'tick'
-   *   | 'performed' | 'reconnect' | 'advanced'} event
+   * @param {'start' | 'got_token' | 'opened' | 'woke' | 'ended' | 'tick' | 'performed'
+   *   | 'reconnect' | 'advanced'} event
    * @param {boolean | string} [detail]
    */
   const tell = (event, detail) => {
@@ -187,9 +187,18 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     // The app asks for this connection, perhaps after a login.
     if (event === 'reconnect' || event === 'start') keepsToken = false
     for (const action of line.handle(event, performance.now(), detail) ?? []) act[action](event)
-    const deadline = line.deadline()
+    wakeAt(line.deadline())
+  }
+
+  /** @param {'heard' | 'said'} event */
+  const noteTraffic = (event) => {
+    if (!isClosed && mayConnect()) wakeAt(line[event](performance.now()))
+  }
+
+  /** @param {number} [deadline] A core that has crashed returns none. */
+  const wakeAt = (deadline = Infinity) => {
     // A timer that fires too early does no harm, and most messages only put the deadline off.
-    if (deadline === undefined || deadline >= due) return
+    if (deadline >= due) return
     clearTimeout(timer)
     due = deadline
     timer = setTimeout(
@@ -197,7 +206,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
         due = Infinity
         // What is still being sent shows that the line works: the relay's answer may wait behind
         // it.
-        if (socket?.bufferedAmount < buffered) tell('heard')
+        if (socket?.bufferedAmount < buffered) noteTraffic('heard')
         buffered = socket?.bufferedAmount ?? 0
         tell('tick')
       },
@@ -404,7 +413,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       // The relay sends notices even while the room does not work.
       if (worksSince === Infinity && !(isRoom && notice)) worksSince = performance.now()
       if (notice) return heed(notice)
-      tell('heard')
+      noteTraffic('heard')
       if (isRoom && clock.isStale) act.ask()
       const frames = framing.receive(bytes(data))
       if (!frames) {
@@ -462,7 +471,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     if (now) clock.answered(now)
     // If this fails, the relay asks again.
     if (renew && tokens.canChange) renewToken(socket).catch(() => {})
-    tell('heard')
+    noteTraffic('heard')
     framing.handleNotice(notice)
     if (max && isRoom) relation.limit(max)
     if (!access) return
@@ -539,7 +548,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   /** @param {Uint8Array} message */
   const post = (message) => {
     framing.send(message)
-    tell('said')
+    noteTraffic('said')
   }
 
   /**
