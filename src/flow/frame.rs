@@ -95,18 +95,18 @@ impl Frame {
 fn classify(frame: &[u8], sender: Side) -> Option<Kind> {
     let (header, messages) = wire::peek(frame)?;
     match messages {
-        _ if sender == Side::Guest && header.to == 0 => {
+        _ if sender.is_guest() && header.to == 0 => {
             messages.starts_with(&[CHUNK]).then_some(Kind::Bulk)
         }
         [NODE, STORE, message @ ..] => {
             let (_term, body) = postcard::take_from_bytes::<u64>(message).ok()?;
             body.starts_with(&[STATE]).then_some(Kind::Bulk)
         }
-        [RELAY, LEFT, guest @ ..] if header.from == 0 => {
+        [RELAY, LEFT, guest @ ..] if !sender.is_guest() && header.from == 0 => {
             Some(Kind::Presence(postcard::from_bytes(guest).ok()?, Update::Leave))
         }
         [PRESENCE, ..] => {
-            let peer = if sender == Side::Guest { header.to } else { header.from };
+            let peer = if sender.is_guest() { header.to } else { header.from };
             Some(Kind::Presence(peer, read_presence(messages)?))
         }
         _ => None,

@@ -82,7 +82,7 @@ impl Queue {
             _ if !self.ordered.is_empty() => return None,
             Lane::Bulk => self.bulk.pop_front()?,
             Lane::Presence if self.presence.is_empty() => return None,
-            Lane::Presence if self.side == Side::Relay => return Some(self.pop_batch()),
+            Lane::Presence if !self.side.is_guest() => return Some(self.pop_batch()),
             Lane::Presence => self.presence.remove(0).2,
         };
         self.bytes -= size(&frame);

@@ -59,7 +59,7 @@ impl Receiver {
             return Ok(Vec::new());
         }
         let frame = mem::take(partial).bytes;
-        let is_batch = lane == Lane::Presence && self.side == Side::Guest;
+        let is_batch = lane == Lane::Presence && self.side.is_guest();
         if is_batch { wire::decode(&frame) } else { Ok(vec![frame.into()]) }
     }
 }

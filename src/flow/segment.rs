@@ -17,6 +17,14 @@ pub enum Side {
     Relay,
 }
 
+impl Side {
+    /// The package's module is always a guest, so the compiler leaves the relay's side out of it.
+    #[inline]
+    pub(super) fn is_guest(self) -> bool {
+        cfg!(all(target_family = "wasm", feature = "js")) || self == Self::Guest
+    }
+}
+
 /// Frames keep their order within a lane. No frame overtakes an ordered one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Lane {

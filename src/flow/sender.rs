@@ -91,7 +91,7 @@ impl Sender {
         pop: &mut dyn FnMut(Lane) -> Option<Frame>,
     ) -> Option<Transfer> {
         let unfinished = self.transfers[lane as usize].take();
-        let is_batch = lane == Lane::Presence && self.side == Side::Relay;
+        let is_batch = lane == Lane::Presence && !self.side.is_guest();
         if unfinished.is_some() || is_batch && self.next_batch.is_some() {
             return unfinished;
         }

@@ -11,16 +11,55 @@ pub(super) fn is_change(json: &[u8]) -> bool {
     json.strip_prefix(b"[").unwrap_or(json).starts_with(br#"{"type":"@@conflux/change""#)
 }
 
+/// What the value of a key is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Key {
+    /// Objects with further keys. What belongs to no key counts as this too.
+    Nested,
+    Structure,
+    Path,
+    Id,
+    Seen,
+    Revision,
+    Length,
+    At,
+    Remove,
+    Insert,
+    Before,
+    After,
+    Data,
+}
+
+const KEYS: [(&[u8], Key); 17] = [
+    (b"type", Key::Structure),
+    (b"label", Key::Structure),
+    (b"edits", Key::Nested),
+    (b"op", Key::Structure),
+    (b"path", Key::Path),
+    (b"id", Key::Id),
+    (b"revision", Key::Revision),
+    (b"seen", Key::Seen),
+    (b"steps", Key::Nested),
+    (b"length", Key::Length),
+    (b"at", Key::At),
+    (b"remove", Key::Remove),
+    (b"insert", Key::Insert),
+    (b"before", Key::Before),
+    (b"after", Key::After),
+    (b"expects", Key::Id),
+    (b"bases", Key::Structure),
+];
+
 /// Adds the parts of the change from `at` to the end of `bytes`. Returns where it has stopped.
 pub(super) fn split_change(bytes: &[u8], mut at: usize, parts: &mut Vec<Part>) -> usize {
     let mut step = Step::default();
-    let mut key: &[u8] = &[];
-    let mut has_context = false;
+    // The key of the next value, and that of the last one.
+    let (mut key, mut last) = (Key::Nested, Key::Nested);
     while let Some(&byte) = bytes.get(at)
         && parts.len() < MAX_PARTS
     {
-        let is_entered = matches!(key, b"" | b"edits" | b"steps" | b"seen");
-        if matches!(byte, b',' | b']' | b'}') || is_entered && matches!(byte, b'[' | b'{') {
+        let is_entered = matches!(key, Key::Nested | Key::Seen) && matches!(byte, b'[' | b'{');
+        if is_entered || matches!(byte, b',' | b']' | b'}') {
             at += 1;
             continue;
         }
@@ -30,44 +69,48 @@ pub(super) fn split_change(bytes: &[u8], mut at: usize, parts: &mut Vec<Part>) -
         let range = if is_string { whole.start + 1..at - 1 } else { whole };
         let value = &bytes[range.clone()];
         if is_string && bytes.get(at) == Some(&b':') {
-            (key, at) = (value, at + 1);
+            key = KEYS.iter().find(|(name, _)| *name == value).map_or(Key::Data, |it| it.1);
+            at += 1;
             continue;
         }
-        let name = key;
+        let field = field_of(key, last, value, &mut step);
+        if field == Field::Before {
+            parts.push(Part { range: range.start..range.start, role: Role::Step(step) });
+        }
+        if key != Key::Structure {
+            parts.push(Part {
+                range,
+                role: if key == Key::Path { Role::Path } else { Role::Value(field) },
+            });
+        }
         // The next object in a list belongs to no key, unlike the next id in `seen`.
-        key = if name == b"seen" { name } else { b"" };
-        let role = match name {
-            b"type" | b"label" | b"op" | b"bases" => continue,
-            b"path" => Role::Path,
-            b"id" | b"seen" | b"expects" if from_digits(value, 36).is_some() => {
-                step.version = step.version.wrapping_add((name == b"seen").into());
-                Role::Value(Field::Base36)
-            }
-            b"revision" | b"length" | b"at" if from_digits(value, 10).is_some() => {
-                // A step has its `at` behind its `length`.
-                let number = if name == b"revision" { &mut step.version } else { &mut step.at };
-                *number = to_number(value);
-                Role::Value(Field::Decimal)
-            }
-            b"remove" => {
-                step.removed = code_units(value);
-                Role::Value(Field::Remove)
-            }
-            b"insert" => {
-                (step.inserted, has_context) = (code_units(value), true);
-                Role::Value(Field::Insert)
-            }
-            b"before" if has_context => {
-                parts.push(Part { range: range.start..range.start, role: Role::Step(step) });
-                Role::Value(Field::Before)
-            }
-            b"after" if has_context => Role::Value(Field::After),
-            _ => Role::Value(Field::Bytes),
-        };
-        has_context &= matches!(role, Role::Value(Field::Insert | Field::Before));
-        parts.push(Part { range, role });
+        (last, key) = (key, if key == Key::Seen { key } else { Key::Nested });
     }
     at
+}
+
+/// How to encode a value. Also collects the numbers of a text's step.
+fn field_of(key: Key, last: Key, value: &[u8], step: &mut Step) -> Field {
+    let field = match key {
+        Key::Id | Key::Seen => Field::Base36,
+        Key::Revision | Key::Length | Key::At => Field::Decimal,
+        Key::Remove => Field::Remove,
+        Key::Insert => Field::Insert,
+        // Other edits have keys with these names too.
+        Key::Before if last == Key::Insert => Field::Before,
+        Key::After if last == Key::Before => Field::After,
+        _ => Field::Bytes,
+    };
+    match key {
+        Key::Revision => step.version = to_number(value),
+        Key::Seen => step.version = step.version.wrapping_add(1),
+        Key::At => step.at = to_number(value),
+        Key::Remove => step.removed = code_units(value),
+        Key::Insert => step.inserted = code_units(value),
+        _ => {}
+    }
+    let is_number = matches!(field, Field::Decimal | Field::Base36);
+    if is_number && from_digits(value, field.radix()).is_none() { Field::Bytes } else { field }
 }
 
 /// Where the JSON value ends that starts at `at`. It has at least one byte.
@@ -92,7 +135,7 @@ fn end_of_value(bytes: &[u8], mut at: usize) -> usize {
 }
 
 fn to_number(digits: &[u8]) -> u32 {
-    digits.iter().fold(0, |sum, digit| sum.wrapping_mul(10).wrapping_add((digit - b'0').into()))
+    digits.iter().fold(0, |sum, digit| sum.wrapping_mul(10).wrapping_add((digit & 15).into()))
 }
 
 /// The length that JavaScript gives the string with this content. It counts too much for the rare

@@ -27,23 +27,18 @@ impl Packer {
         side: Side,
         uploads: &mut Uploads,
     ) -> Option<Vec<u8>> {
-        let is_guest = side == Side::Guest;
-        let (parts, rest) = split(frame, is_guest);
-        let is_kept = is_guest && uploads.keep(frame, &parts);
+        let (parts, rest) = split(frame, side);
+        let is_kept = side.is_guest() && uploads.keep(frame, &parts);
         // A guest refers to no uploads, even if it judges.
-        let uploads = if is_guest { &mut Uploads::default() } else { uploads };
+        let mut uploads = (!side.is_guest()).then_some(uploads);
         let is_large = frame.len() >= SMALL_FRAME;
-        let has_echo = |Part { range, role }: &Part| matches!(role, Role::Action(id) if uploads.find(*id, &frame[range.clone()]).is_some_and(|it| it.1 > 0));
-        if is_large && !is_kept && !parts.iter().any(has_echo) {
+        if is_large && !is_kept && !uploads.as_ref().is_some_and(|it| it.has_any(frame, &parts)) {
             return None;
         }
         let mut message = Message::new(self, frame);
-        if message.parts(&parts, uploads) && !is_large {
-            message.value(Field::Bytes, rest..frame.len(), false);
-        } else {
-            message.value(Field::Bytes, message.at..frame.len(), false);
-        }
-        if uploads.is_full() {
+        let is_split = message.parts(&parts, uploads.as_deref_mut()) && !is_large;
+        message.value(Field::Bytes, if is_split { rest } else { message.at }..frame.len(), false);
+        if let Some(uploads) = uploads.filter(|it| it.is_full()) {
             // They are all rejected, or wait for a judge that is far behind.
             message.echo(frame.len(), uploads.len() - 1, 0, uploads);
         }
@@ -68,12 +63,13 @@ struct Message<'a> {
 
 impl<'a> Message<'a> {
     fn new(packer: &'a mut Packer, frame: &'a [u8]) -> Self {
-        let [definitions, shape, values, piece] = [0; 4].map(|_| Vec::with_capacity(128));
+        let (definitions, shape) = (Vec::new(), Vec::with_capacity(32));
+        let (values, piece) = (Vec::with_capacity(128), Vec::with_capacity(128));
         Self { known: packer.table.len(), packer, frame, at: 0, definitions, shape, values, piece }
     }
 
     /// Returns whether it has written all of them.
-    fn parts(&mut self, parts: &[Part], uploads: &mut Uploads) -> bool {
+    fn parts(&mut self, parts: &[Part], mut uploads: Option<&mut Uploads>) -> bool {
         let (mut session, mut path, mut continues) = (0, 0..0, false);
         for Part { range, role } in parts {
             if self.packer.table.len() >= self.known + MAX_DEFINITIONS {
@@ -85,7 +81,9 @@ impl<'a> Message<'a> {
                 Role::Value(field) => self.value(field, range.clone(), continues),
                 Role::Request(id) => session = id.0,
                 Role::Action(id) => {
-                    if let Some((index, length)) = uploads.find(id, &self.frame[range.clone()]) {
+                    if let Some(uploads) = &mut uploads
+                        && let Some((index, length)) = uploads.find(id, &self.frame[range.clone()])
+                    {
                         self.echo(range.start, index, length, uploads);
                     }
                 }

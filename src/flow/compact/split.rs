@@ -9,6 +9,7 @@ use std::ops::Range;
 use super::change::{is_change, split_change};
 use super::format::{Field, MAX_PARTS, Part, Role};
 use super::reader::Reader;
+use crate::flow::segment::Side;
 use crate::flow::sender::SMALL_FRAME;
 use crate::wire::SUM;
 
@@ -31,10 +32,10 @@ const EMPTY: &[u8] = &[0];
 
 /// The parts of a frame in their order, and where its last value starts, which has all the rest.
 /// In a large frame, only the requests and actions are found.
-pub(super) fn split(frame: &[u8], is_from_guest: bool) -> (Vec<Part>, usize) {
+pub(super) fn split(frame: &[u8], sender: Side) -> (Vec<Part>, usize) {
     let parts = Vec::with_capacity(24);
     let mut splitter = Splitter { reader: Reader::new(frame), parts };
-    splitter.frame(is_from_guest);
+    splitter.frame(sender);
     (splitter.parts, splitter.reader.at)
 }
 
@@ -45,19 +46,19 @@ struct Splitter<'a> {
 }
 
 impl Splitter<'_> {
-    fn frame(&mut self, is_from_guest: bool) -> Option<()> {
+    fn frame(&mut self, sender: Side) -> Option<()> {
         self.reader.range(SUM.start)?;
         let checksum = self.reader.range(SUM.len())?;
         self.value(Field::Bytes, checksum);
         // The header's fourth number is the receiver.
-        let is_for_relay = self.skip_numbers(4)? == 0 && is_from_guest;
+        let is_for_relay = self.skip_numbers(4)? == 0 && sender.is_guest();
         self.reader.number()?;
         loop {
             if is_for_relay {
                 self.expect(PROPOSE)?;
                 self.position()?;
                 self.entries()?;
-            } else if self.reader.skip(RECORDS) {
+            } else if !sender.is_guest() && self.reader.skip(RECORDS) {
                 for _ in 0..self.reader.number()? {
                     self.position()?;
                     // The record's id and epoch.
@@ -65,7 +66,7 @@ impl Splitter<'_> {
                     self.expect(ENTRIES)?;
                     self.entries()?;
                 }
-            } else if self.reader.skip(DURABLE) {
+            } else if !sender.is_guest() && self.reader.skip(DURABLE) {
                 self.position()?;
             } else {
                 self.expect(TO_STORE)?;

@@ -35,13 +35,13 @@ impl Unpacker {
             }
         }
         let kind = reader.byte()?;
-        let is_guest = side == Side::Guest;
+        let is_guest = side.is_guest();
         let frame = self.read(&mut reader, is_guest.then_some(&mut *uploads))?;
         self.table.end_message();
         // A damaged definition would damage later frames too, so the connection must end here.
         wire::open(&frame, usize::MAX).ok()?;
         let is_valid = match kind {
-            KEPT_FRAME => !is_guest && uploads.keep(&frame, &split(&frame, true).0),
+            KEPT_FRAME => !is_guest && uploads.keep(&frame, &split(&frame, Side::Guest).0),
             _ => kind == FRAME,
         };
         (is_valid && reader.rest().is_empty()).then_some(frame)

@@ -55,6 +55,14 @@ impl Uploads {
         Some((index, if self.list[index].1.starts_with(action) { action.len() } else { 0 }))
     }
 
+    /// Whether a frame returns any upload unchanged.
+    pub(super) fn has_any(&self, frame: &[u8], parts: &[Part]) -> bool {
+        parts.iter().any(|Part { range, role }| match *role {
+            Role::Action(id) => matches!(self.find(id, &frame[range.clone()]), Some((_, 1..))),
+            _ => false,
+        })
+    }
+
     /// Returns an upload, and forgets it and all earlier ones.
     pub(super) fn take(&mut self, index: usize) -> Option<Vec<u8>> {
         self.list.get(index)?;
