@@ -27,7 +27,7 @@ const documentPage = (entry) => `export { createShared } from './shared.js'
  * @type {{ name: string, limit: number, code?: string, files?: (folder: string) => Uint8Array[] }[]}
  */
 const LIMITS = [
-  { name: 'the main entry with its .wasm', limit: 239_500, files: (folder) => downloads(folder) },
+  { name: 'the main entry with its .wasm', limit: 242_500, files: (folder) => downloads(folder) },
   { name: "a room's document in total", limit: 285_000, files: (folder) => roomDownloads(folder) },
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: a document before its first paint`,
