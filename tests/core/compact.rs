@@ -232,7 +232,9 @@ fn an_unchanged_action_returns_to_its_author_as_a_number_at_any_size() {
         assert!(up > length && back < 120, "{up} {back}");
     }
     let action = format!(r#"{{"type":"ADD","text":"{}"}}"#, "x".repeat(1_000));
-    assert!(line.commit(5, &(action.clone(), action)).1 < 60);
+    assert!(line.commit(5, &(action.clone(), action.clone())).1 < 60);
+    let marked = action.replacen('{', r#"{"@@conflux":2,"#, 1);
+    assert!(line.commit(6, &(action, marked)).1 < 80);
 }
 
 #[test]

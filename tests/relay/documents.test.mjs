@@ -215,9 +215,15 @@ it('a small edit takes few bytes in each direction, also after a reconnect', asy
 it('a large change is not sent back to its author', async (t) => {
   const page = await countingPage(t, await serve(t, { shared: board }), board)
   await page.settled(page.set('title', 'Plan'))
-  const title = Array.from({ length: 1_000 }, () => randomUUID()).join()
-  const { up, down } = await page.measure(() => page.set('title', title))
-  assert.ok(up > 15_000 && down < 500, `${up} up, ${down} back`)
+  const cards = Array.from({ length: 1_000 }, () => ({ id: randomUUID(), done: false }))
+  await page.settled(page.set('cards', cards))
+  for (const edit of [
+    () => page.set('title', cards.map(({ id }) => id).join()),
+    () => page.set('cards', (all) => all.map((card) => ({ ...card, done: true }))),
+  ]) {
+    const { up, down } = await page.measure(edit)
+    assert.ok(up > 15_000 && down < 500, `${up} up, ${down} back`)
+  }
 })
 
 it('a key in a long text sends under 60 bytes, and the server has a string', async (t) => {

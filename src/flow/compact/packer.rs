@@ -82,9 +82,9 @@ impl<'a> Message<'a> {
                 Role::Request(id) => session = id.0,
                 Role::Action(id) => {
                     if let Some(uploads) = &mut uploads
-                        && let Some((index, length)) = uploads.find(id, &self.frame[range.clone()])
+                        && let Some((index, same)) = uploads.find(id, &self.frame[range.clone()])
                     {
-                        self.echo(range.start, index, length, uploads);
+                        self.echo(range.start + same.start, index, same.len(), uploads);
                     }
                 }
                 Role::Path => {

@@ -3,14 +3,18 @@
 //! The guest says which frames both sides keep, and the relay says when they forget them. So the
 //! guest has every upload that the relay can refer to, whatever is in flight.
 
+use std::ops::Range;
+
 use super::format::{Part, PerformId, Role};
 
 /// The largest frame that is kept, in bytes. None is added once the uploads have this size together.
 const MAX_BYTES: usize = 512 << 10;
 /// Nor is one added once there are this many.
 const MAX_COUNT: usize = 256;
+/// How a change in one of the newer formats starts, such as a bulk change (`sync/node/judge.js`).
+const MARK: &[u8] = br#"{"@@conflux":2,"#;
 
-/// Oldest first, each with its arguments from the first one on.
+/// Oldest first, each with its arguments from their first property on.
 #[derive(Debug, Default)]
 pub(crate) struct Uploads {
     list: Vec<(PerformId, Vec<u8>)>,
@@ -35,8 +39,8 @@ impl Uploads {
         let count = self.list.len();
         for Part { range, role } in parts {
             if let Role::Request(id) = role
-                && let [b'[', action @ ..] = &frame[range.clone()]
-                && action.starts_with(br#"{"type":"#)
+                && let [b'[', b'{', action @ ..] = &frame[range.clone()]
+                && action.starts_with(br#""type":"#)
             {
                 self.bytes += action.len();
                 self.list.push((*id, action.to_vec()));
@@ -45,20 +49,25 @@ impl Uploads {
         self.list.len() > count
     }
 
-    /// The index of a perform's upload, and how many bytes of its action the upload has. That is all
-    /// or nothing, apart from the closing brackets: the judge drops a change's last properties.
-    pub(super) fn find(&self, id: PerformId, mut action: &[u8]) -> Option<(usize, usize)> {
+    /// The index of a perform's upload, and which bytes of its action the upload has. That is all or
+    /// nothing, apart from both ends: the judge may mark a change, and drops its last properties.
+    pub(super) fn find(&self, id: PerformId, action: &[u8]) -> Option<(usize, Range<usize>)> {
         let index = self.list.iter().position(|(other, _)| *other == id)?;
-        while let [rest @ .., b'}' | b']'] = action {
-            action = rest;
+        let start = if action.starts_with(MARK) { MARK.len() } else { 1 };
+        let mut properties = action.get(start..).unwrap_or_default();
+        while let [rest @ .., b'}' | b']'] = properties {
+            properties = rest;
         }
-        Some((index, if self.list[index].1.starts_with(action) { action.len() } else { 0 }))
+        let is_same = !properties.is_empty() && self.list[index].1.starts_with(properties);
+        Some((index, if is_same { start..start + properties.len() } else { 0..0 }))
     }
 
     /// Whether a frame returns any upload unchanged.
     pub(super) fn has_any(&self, frame: &[u8], parts: &[Part]) -> bool {
         parts.iter().any(|Part { range, role }| match *role {
-            Role::Action(id) => matches!(self.find(id, &frame[range.clone()]), Some((_, 1..))),
+            Role::Action(id) => {
+                self.find(id, &frame[range.clone()]).is_some_and(|(_, it)| !it.is_empty())
+            }
             _ => false,
         })
     }
