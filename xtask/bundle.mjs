@@ -35,6 +35,10 @@ const SHARED = {
   './web-lock.js': 'tryLock',
   './zone-timers.js': TIMERS,
 }
+/** The engine of documents gets these from conflux.js too, so that a page downloads them once. */
+const FOR_ENGINE = ['difference', 'errors', 'freeze', 'login', 'options', 'schedule', 'work'].map(
+  (name) => `./${name}.js`,
+)
 /** These must not load the core, so each has its own copy of the stateless helpers. */
 const STANDALONE = [
   'background.js',
@@ -95,6 +99,7 @@ export const bundle = async (folder) => {
   const compact = { minifyWhitespace: true, minifySyntax: true }
   const contents = Object.entries(SHARED)
     .map(([file, names]) => `export { ${names} } from '${file}'`)
+    .concat(FOR_ENGINE.map((file) => `export * from '${file}'`))
     .join('\n')
   const results = await Promise.all([
     build({
@@ -116,7 +121,7 @@ export const bundle = async (folder) => {
       entryPoints: ['sharedengine.js'],
       outdir: '.',
       external: ['./sharedmigration.js'],
-      plugins: [useShared(['./download-core.js'])],
+      plugins: [useShared(['./download-core.js', './zone-timers.js', ...FOR_ENGINE])],
     }),
     build({
       ...common,

@@ -9,6 +9,10 @@ const nodeEnv = () => {
   }
 }
 
+/**
+ * A bundler cannot evaluate this. To keep code out of a production build, follow it with
+ * `&& process.env.NODE_ENV !== 'production'`.
+ */
 export const isDevelopment = () => nodeEnv() === 'development'
 
 export const isProduction = () => nodeEnv() === 'production'

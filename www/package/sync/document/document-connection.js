@@ -171,7 +171,8 @@ export class DocumentConnection {
     this.#credentials = credentialsOf(document.options)
     this.#format = formatOf(document.options)
     this.scope = model.parts[0].scope
-    if (isDevelopment()) this.checks = new DevelopmentChecks(document, this.scope, this.#warn)
+    if (isDevelopment() && process.env.NODE_ENV !== 'production')
+      this.checks = new DevelopmentChecks(document, this.scope, this.#warn)
     this.replica = new Replica(model, this.#layout(), document.queue)
     this.#readDefaults()
     /** @type {StoreOptions['undo']} */

@@ -444,7 +444,8 @@ export class MergeWriter {
     if (edit.op !== 'set') return [guarded(edit, undefined, freshness)]
     if (this.#hasCounters && isCounting(edit, cell) && !isReset(edit, resets))
       return [countEdit(edit.path, cell.value, edit.value)]
-    const suggestion = this.#warn && suggestRule(edit, cell)
+    const suggestion =
+      this.#warn && process.env.NODE_ENV !== 'production' && suggestRule(edit, cell)
     if (suggestion) this.#warn?.(suggestion)
     // A user who edits a field while it still shows its default has not seen the stored value, and
     // must not overwrite it.

@@ -41,7 +41,7 @@ export class Reports {
   /** @param {Action} change As it was committed. */
   committed(change) {
     const { dropped, estimated, missed } = change
-    if (missed && isDevelopment())
+    if (missed && isDevelopment() && process.env.NODE_ENV !== 'production')
       this.#replica.layout.warn(
         `an edit of ${this.#listOf([{ path: missed[0].path }])} did nothing, because somebody has removed its item, which has no id. To get a rejection for that, give the list the rule \`{ kind: 'keyed' }\`, or the name of its items' id as its rule`,
       )

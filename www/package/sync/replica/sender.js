@@ -57,7 +57,8 @@ export class Sender {
     const { model, layout } = (this.#replica = replica)
     this.#parts = model.parts.filter(({ isSynced }) => isSynced)
     this.writer = new MergeWriter(model, layout.warn)
-    this.#watchForDrags = isDevelopment() ? watchForDrags(layout.warn) : undefined
+    if (isDevelopment() && process.env.NODE_ENV !== 'production')
+      this.#watchForDrags = watchForDrags(layout.warn)
   }
 
   /** Starts a gesture, and returns a function that ends it. */
