@@ -131,6 +131,26 @@ describe('the latest state', { timeout: 120_000 }, () => {
     })
   })
 
+  it('is 503 with `start=false` in a room that has lost its judge, which gets no other', async (t) => {
+    const relay = await secured(t)
+    const token = sign({ room: 'doc-1', role: 'write' })
+    const read = (query) => call(relay, 'GET /api/rooms/{room}/state', { token, query })
+    const first = await deploy(t, relay, {}, ofDocument)
+    const edit = await openEditor(t, relay)
+    await edit('Lunch')
+    assert.equal((await read({ start: false })).body.state.doc.title, 'Lunch')
+    await first.stop('kill')
+    // The editor keeps the room open, and the timeout's message does not name the parameter.
+    await eventually(async () =>
+      /start=false/.test((await read({ start: false })).body.error?.message),
+    )
+    await edit.page.close()
+    await eventually(async () => (await relay.metric('rooms')) === 0)
+    const second = await deploy(t, relay, {}, ofDocument)
+    assert.deepEqual([(await read({ start: false })).status, second.rooms], [503, []])
+    assert.equal((await read({ start: false, create: true })).status, 400)
+  })
+
   it('is saved if another relay has the room', { skip: needsCluster }, async (t) => {
     const { start } = await startCluster(t)
     const owner = await start()

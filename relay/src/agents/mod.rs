@@ -25,6 +25,6 @@ pub(crate) use self::calls::Call;
 pub(crate) use self::contents::{Action, Contents, Follower, News, cursor, json};
 pub(crate) use self::link::Link;
 pub(crate) use self::listen::listen;
-pub(crate) use self::probe::{Current, Probe};
+pub(crate) use self::probe::{Current, Demand, Probe};
 pub(crate) use self::recovery::{Recovered, recover};
 pub(crate) use self::save::request_save;

@@ -34,10 +34,21 @@ pub(crate) struct Current {
     version: u32,
 }
 
+/// What a probe may do to a room that has no judge.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Demand {
+    /// Nothing: it fails.
+    Nothing,
+    /// It has a service start one.
+    Judge,
+    /// It also creates the room, which a service then seeds.
+    Room,
+}
+
 pub(crate) struct Probe {
     registry: Arc<Registry>,
     room: String,
-    creates: bool,
+    demand: Demand,
     link: Link,
     /// The end of the log when the probe joined.
     pub(crate) end: Position,
@@ -51,23 +62,31 @@ fn cannot_join(reason: CloseReason) -> Answer {
     Answer::error(503, "NO_JUDGE", format!("cannot join the room: {}", reason.code_and_reason().1))
 }
 
+fn no_judge() -> Answer {
+    Answer::error(503, "NO_JUDGE", "the room has no judge, and `start=false` starts none")
+}
+
 impl Probe {
-    /// Joins a room if it exists, or if the probe `creates` it: a service then seeds it.
+    /// Joins a room.
     pub(crate) async fn open(
         registry: &Arc<Registry>,
         room: &str,
-        creates: bool,
+        demand: Demand,
     ) -> Result<Self, Answer> {
         let name = room.to_string();
         let end =
             registry.with_log(move |it| it.end(&name)).await.map_err(Answer::storage_failed)?;
-        if end.index == 0 && !creates {
+        if end.index == 0 && demand != Demand::Room {
             return Err(Answer::error(404, "ROOM_NOT_FOUND", format!("there is no room {room:?}")));
         }
-        let link = Link::open(registry, room, (&Access::open(), random()), MAX_QUEUE);
+        let link = match demand {
+            Demand::Nothing if !registry.is_open(room).await => return Err(no_judge()),
+            Demand::Nothing => Link::visit(registry, room, end),
+            _ => Link::open(registry, room, (&Access::open(), random()), MAX_QUEUE)
+                .inspect(|link| link.send_to_relay(vec![ToRelay::Enter { from: end }])),
+        };
         let link = link.map_err(cannot_join)?;
-        link.send_to_relay(vec![ToRelay::Enter { from: end }]);
-        Ok(Self { registry: registry.clone(), room: room.into(), creates, link, end, judge: None })
+        Ok(Self { registry: registry.clone(), room: room.into(), demand, link, end, judge: None })
     }
 
     /// Waits until the room has a judge.
@@ -123,7 +142,7 @@ impl Probe {
             // The room was created, replaced or moved to another relay. Pages reconnect too.
             Err(CloseReason::Reopened) => {
                 sleep(REJOIN_AFTER).await;
-                *self = Self::open(&self.registry, &self.room, self.creates).await?;
+                *self = Self::open(&self.registry, &self.room, self.demand).await?;
                 return Ok(None);
             }
             received => received.map_err(cannot_join)?,
@@ -131,6 +150,11 @@ impl Probe {
         let mut answer = None;
         for message in messages {
             match message {
+                Message::Relay(FromRelay::Judge { judge: None, .. })
+                    if self.demand == Demand::Nothing =>
+                {
+                    return Err(no_judge());
+                }
                 Message::Relay(FromRelay::Judge { epoch, judge }) => {
                     self.judge = judge.map(|judge| (epoch, judge));
                 }

@@ -12,7 +12,7 @@ use tokio::time::sleep;
 use super::extract::{Admitted, check_may_write, invalid};
 use super::lifecycle::check_not_deleted;
 use crate::Relay;
-use crate::agents::{Answer, Current, Probe};
+use crate::agents::{Answer, Current, Demand, Probe};
 use crate::random;
 
 /// The default and the longest timeout, in ms.
@@ -25,6 +25,7 @@ const NO_JUDGE: &str = "no judge has sent the room's state in time: run `serveRo
 pub(super) struct Parameters {
     #[serde(default)]
     create: bool,
+    start: Option<bool>,
     timeout: Option<u64>,
 }
 
@@ -33,7 +34,13 @@ pub(super) async fn state(
     Admitted(room, grant): Admitted,
     query: Result<Query<Parameters>, QueryRejection>,
 ) -> Result<Json<Current>, Answer> {
-    let Parameters { create, timeout } = query.map_err(invalid)?.0;
+    let Parameters { create, start, timeout } = query.map_err(invalid)?.0;
+    let demand = match (create, start) {
+        (true, Some(false)) => return Err(invalid("`create=true` cannot have `start=false`")),
+        (true, _) => Demand::Room,
+        (false, Some(false)) => Demand::Nothing,
+        (false, _) => Demand::Judge,
+    };
     if create {
         check_may_write(&grant)?;
     }
@@ -41,16 +48,16 @@ pub(super) async fn state(
     tokio::select! {
         biased;
         reason = grant.revoked() => Err(reason.into()),
-        current = fetch(&relay, &room, create) => current.map(Json),
+        current = fetch(&relay, &room, demand) => current.map(Json),
         () = sleep(Duration::from_millis(timeout)) => Err(Answer::error(503, "NO_JUDGE", NO_JUDGE)),
     }
 }
 
-async fn fetch(relay: &Relay, room: &str, create: bool) -> Result<Current, Answer> {
+async fn fetch(relay: &Relay, room: &str, demand: Demand) -> Result<Current, Answer> {
     check_not_deleted(relay, room).await?;
     // A judge keeps one serialized state at a time.
     let _turn = relay.state_turns.take(room, 1).await;
-    let mut probe = Probe::open(&relay.registry, room, create).await?;
+    let mut probe = Probe::open(&relay.registry, room, demand).await?;
     let mut pause = 10;
     loop {
         if let Some(current) = probe.fetch().await? {

@@ -10,7 +10,7 @@ use std::time::Duration;
 use conflux_relay::log::Duty;
 use tokio::time::{sleep, timeout};
 
-use crate::agents::Probe;
+use crate::agents::{Demand, Probe};
 use crate::bus::Offer;
 use crate::queue::lock;
 use crate::room::Registry;
@@ -62,7 +62,7 @@ async fn check(registry: &Arc<Registry>, offer: &Offer, duty: Duty) -> Result<()
 }
 
 async fn visit(registry: &Arc<Registry>, room: &str) -> Option<()> {
-    let mut probe = Probe::open(registry, room, false).await.ok()?;
+    let mut probe = Probe::open(registry, room, Demand::Judge).await.ok()?;
     let (epoch, _) = probe.judge().await.ok()?;
     if epoch != probe.end.epoch {
         sleep(PACE).await;
