@@ -23,22 +23,27 @@ const documentPage = (entry) => `export { createShared } from './shared.js'
 
 /**
  * The limits, in bytes after minifying and gzip -9. `code` is what an app imports. The other rows
- * have `files`, which include a WebAssembly module.
+ * have `files`, and are checked in an optimized build.
  * @type {{ name: string, limit: number, code?: string, files?: (folder: string) => Uint8Array[] }[]}
  */
 const LIMITS = [
-  { name: 'the main entry with its .wasm', limit: 242_500, files: (folder) => downloads(folder) },
-  { name: "a room's document in total", limit: 285_000, files: (folder) => roomDownloads(folder) },
+  { name: 'the main entry with its .wasm', limit: 243_000, files: (folder) => downloads(folder) },
+  { name: "a room's document in total", limit: 286_000, files: (folder) => roomDownloads(folder) },
+  {
+    name: 'the script of a first view, in addition',
+    limit: 7_500,
+    files: (folder) => [minified({ entryPoints: [path.join(folder, 'sharedfirstview.js')] })],
+  },
   ...FRAMEWORKS.map((entry) => ({
     name: `${entry}: a document before its first paint`,
-    limit: MUTABLE.includes(entry) ? 20_400 : FIRST_PAINT,
+    limit: MUTABLE.includes(entry) ? 21_100 : FIRST_PAINT,
     code: documentPage(entry),
   })),
   ...FRAMEWORKS.map((entry) => {
     const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
     return {
       name: `${entry}: the same with avatars and cursors`,
-      limit: MUTABLE.includes(entry) ? 24_250 : 18_250,
+      limit: MUTABLE.includes(entry) ? 25_000 : 18_800,
       code: `${documentPage(entry)}\nexport { ${people} } from './${entry}.js'`,
     }
   }),
@@ -49,7 +54,7 @@ const LIMITS = [
   })),
   {
     name: 'angular: a document with avatars and cursors',
-    limit: 19_750,
+    limit: 20_200,
     code: `export { avatars, createShared, cursors } from './shared.js'
       export { injectDocument, sharedSignal, sharedStatus } from './angular.js'`,
   },
@@ -121,7 +126,7 @@ export const gzipped = (bytes) => gzipSync(bytes, { level: 9 }).length
  * @param {string} folder The package.
  * @param {object} options
  * @param {(line: string) => void} options.print
- * @param {boolean} options.wasm False leaves out the limits that only an optimized build can meet.
+ * @param {boolean} options.wasm False leaves out the rows for an optimized build.
  */
 export const checkSizes = (folder, { print, wasm }) => {
   const exceeded = []

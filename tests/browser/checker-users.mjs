@@ -36,7 +36,7 @@ const showsView = async (page, token) => {
 const openDevice = async (origin, device, visit) => {
   const context = await browser.newContext(VISIBLE)
   const isShared = device.name === SHARED
-  const firstView = visit && true
+  const firstView = Boolean(visit)
   let gate = visit && createGate()
   if (visit)
     await context.route(ENGINE_FILES[visit.holds], async (route) => route.continue(await gate))

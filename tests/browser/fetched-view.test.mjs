@@ -1,4 +1,4 @@
-// With the option `firstView`, a first visitor sees the room before the engine has loaded.
+// By default and with the option `firstView`, a first visitor sees the room before the engine has loaded.
 import assert from 'node:assert/strict'
 import { after, describe, it } from 'node:test'
 import { eventually as until } from '../relay/support.mjs'
@@ -9,7 +9,6 @@ import { eventually, launch } from './support.mjs'
 const browser = await launch()
 after(() => browser.close())
 
-const WITH_VIEW = '{ firstView: true }'
 const LOGOUT = "import('/conflux-wasm/background.js').then(({ logout }) => logout())"
 const addCard = (id) => `board.set('cards', (cards) => [...cards, { id: '${id}' }])`
 const idsIn = async ({ server }) =>
@@ -22,7 +21,7 @@ const siteWithRoom = async (t) => {
 }
 
 /** Resolves when the page shows the view. Its engine waits. */
-const showView = async (t, options = WITH_VIEW) => {
+const showView = async (t, options) => {
   const site = await siteWithRoom(t)
   const loadEngine = site.hold('script')
   const page = await site.visit(options)
@@ -98,7 +97,7 @@ it('saves edits of items that have moved or have no id, and places typing exactl
   await put({ cards: [{ id: 'a' }, { id: 'b' }, { note: 'no id' }], done: [] })
   await put({ cards: [{ id: 'a' }, { note: 'no id' }], done: [{ id: 'b' }], title: 'The plans' })
   const loadEngine = site.hold('script')
-  const page = await site.visit(WITH_VIEW)
+  const page = await site.visit()
   await eventually(page, 'board.status().hasState')
   await page.evaluate("board.set('done', [{ id: 'b', note: 'new' }])")
   await page.evaluate("board.set('cards', ([a]) => [a, { note: 'edited' }])")
@@ -116,7 +115,7 @@ it('saves edits of items that have moved or have no id, and places typing exactl
 it('stays when an edit fails before the node has a state, without that edit', async (t) => {
   const site = await siteWithRoom(t)
   await site.context.routeWebSocket(/\/ws/, () => {})
-  const page = await site.visit(WITH_VIEW)
+  const page = await site.visit()
   await eventually(page, 'board.node && board.status().hasState')
   await page.evaluate("board.set({ tab: 'open' })")
   await page.evaluate("board.set('cards', (all) => [...all, { id: 'big', text: 'x'.repeat(1e7) }])")
@@ -169,7 +168,7 @@ it("keeps its dates' identity after a method is predicted on a large list", asyn
   const cards = Array.from({ length: 100 }, (_, id) => ({ id, due: new Date(id).toJSON() }))
   await site.server.perform('board', 'put', [{ cards }])
   await site.context.routeWebSocket(/\/ws/, () => {})
-  const page = await site.visit(WITH_VIEW)
+  const page = await site.visit()
   await eventually(page, 'board.node && board.status().hasState')
   await page.evaluate(
     "board.perform('add', ['c']), (card = board.get().cards[1]), (due = card.due)",
@@ -191,7 +190,7 @@ it("does not jump back to another tab's older copy while the page is offline", a
   const site = await siteWithRoom(t)
   const sendToken = site.hold('token')
   const loadEngine = site.hold('script')
-  const page = await site.visit(WITH_VIEW)
+  const page = await site.visit()
   await page.evaluate(
     "import('/conflux-wasm/sharedfirstview.js').then(() => indexedDB.databases())",
   )
@@ -250,7 +249,7 @@ describe('is gone', () => {
   it('after a logout while the node is connecting', async (t) => {
     const site = await siteWithRoom(t)
     await site.context.routeWebSocket(/\/ws/, () => {})
-    const page = await site.visit(WITH_VIEW)
+    const page = await site.visit()
     await eventually(page, 'board.node && board.status().hasState')
     await page.evaluate(addCard('mine'))
     await page.evaluate(LOGOUT)
@@ -292,7 +291,7 @@ describe('is not shown', () => {
     const site = await siteWithRoom(t)
     site.hold('script')
     const sendToken = site.hold('token')
-    const page = await site.visit(WITH_VIEW)
+    const page = await site.visit()
     await until(() => site.authorized === 1)
     await page.evaluate(LOGOUT)
     sendToken()
@@ -307,7 +306,7 @@ describe('is not shown', () => {
     ]) {
       const site = await siteWithRoom(t)
       const [loadEngine, sendToken] = [site.hold('script'), site.hold('token')]
-      const page = await site.visit(WITH_VIEW)
+      const page = await site.visit()
       await page.evaluate(edit)
       sendToken()
       await hasDecided(site, page)
@@ -327,7 +326,7 @@ describe('is not shown', () => {
   for (const offline of [true, false])
     it(`over stored pending work, ${offline ? 'with' : 'without'} \`offline\``, async (t) => {
       const site = await siteWithRoom(t)
-      const options = `{ firstView: true, offline: ${offline} }`
+      const options = `{ offline: ${offline} }`
       const earlier = await site.visit(options)
       await earlier.evaluate('board.ready()')
       await hasCachedCopy(earlier)
@@ -352,30 +351,64 @@ describe('is not shown', () => {
     await assert.rejects(page.evaluate('board.ready()'), /`firstView` cannot use `channel.token`/)
   })
 
+  for (const [what, options] of Object.entries({
+    '`firstView: false`': '{ firstView: false }',
+    "the app's `headers` function": '{ channel: { headers: () => ({}) } }',
+    "the app's `tokenUrl`": "{ channel: { tokenUrl: '/conflux/token' } }",
+    "the app's `conflux`": '{ conflux: (options) => main.conflux(options) }',
+  }))
+    it(`or requested with ${what}`, async (t) => {
+      const site = await siteWithRoom(t)
+      const before = "window.main = await import('/conflux-wasm/browser.js')"
+      const page = await site.visit(options, { before })
+      await page.evaluate('board.ready()')
+      assert.deepEqual(await page.evaluate('[seen, logged]'), [['', 'a,b'], []])
+      assert.equal(site.count(/firstview/i), 0)
+    })
+
+  it('to a page of another version', async (t) => {
+    const site = await siteWithRoom(t)
+    site.hold('script')
+    const page = await site.visit('{ version: 2, migrate: (old) => old }')
+    await hasDecided(site, page)
+    assert.deepEqual([await page.evaluate('seen'), site.count(/firstView=2/)], [[''], 1])
+  })
+
   it('if its script cannot be loaded', async (t) => {
     const site = await siteWithRoom(t)
     await site.context.route('**/sharedfirstview.js', (route) => route.abort())
-    const page = await site.visit(WITH_VIEW)
+    const page = await site.visit()
     await page.evaluate('board.ready()')
     assert.deepEqual(await page.evaluate('[seen, logged]'), [['', 'a,b'], []])
   })
 })
 
+it('loads its script only for a view, unless the option asks for one', async (t) => {
+  for (const [options, scripts] of [
+    ['{}', 0],
+    ['{ firstView: true }', 1],
+  ]) {
+    const site = await startSite(t, browser)
+    await (await site.visit(options)).evaluate('board.ready()')
+    assert.deepEqual([site.count(/firstView=/), site.count(/sharedfirstview/)], [1, scripts])
+  }
+})
+
 it("is requested for each room's first visit only", async (t) => {
   const site = await siteWithRoom(t)
   await site.server.read('board:2')
-  const first = await site.visit(WITH_VIEW)
+  const first = await site.visit()
   await first.evaluate('board.ready()')
   await hasCachedCopy(first)
-  await (await site.visit(WITH_VIEW)).evaluate('board.ready()')
+  await (await site.visit()).evaluate('board.ready()')
   assert.deepEqual([site.count(/token/), site.count(/firstView=/)], [2, 1])
 
   site.hold('script')
-  const other = await site.visit("{ firstView: true, room: 'board:2' }")
+  const other = await site.visit("{ room: 'board:2' }")
   await eventually(other, "seen.at(-1) === 'a,b'")
 })
 
-it('works with a `headers` function, and on another origin', async (t) => {
+it('with the option, works with a `headers` function, and on another origin', async (t) => {
   const pages = await startSite(t, browser)
   const origin = `http://127.0.0.1:${pages.web.address().port}`
   const authorize = ({ headers }) => ({ sub: headers['x-user'], role: 'read' })

@@ -36,7 +36,7 @@ it('requests each of them once, and shows `initial` until `hasState`', async (t)
   loadEngine()
   await connectsQuietly(page)
   const counts = [site.authorized, site.sockets.length, site.count(/\.wasm/)]
-  assert.deepEqual([...counts, site.count(/firstview/i)], [1, 1, 1, 0])
+  assert.deepEqual([...counts, site.count(/sharedfirstview/)], [1, 1, 1, 0])
 })
 
 it('does not download the `.wasm` file again after the main entry', async (t) => {

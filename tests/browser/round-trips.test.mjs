@@ -63,8 +63,23 @@ const comeBack = async ({ trip, shown, saved }) => {
   assert.equal(await saved(), 5)
 }
 
-it('a first visit shows the content in 4 round trips and saves in 6, a return visit in 5', async (t) => {
+it('a first visit shows the content in 4 round trips, without the engine', async (t) => {
   const visit = await visitor(t)
+  const { collect, trip, shown, saved } = await visit()
+  await trip(PAGE)
+  await trip(SCRIPT)
+  const third = await collect(...ENGINE, TOKEN)
+  send(third.filter(({ name }) => !ENGINE.includes(name)))
+  await trip('sharedfirstview.js')
+  assert.equal(await shown(), 4)
+  send(third.filter(({ name }) => ENGINE.includes(name)))
+  for (const step of [JOIN, OPEN_SESSION, EDIT]) await trip(step)
+  await saved()
+  await comeBack(await visit())
+})
+
+it('without a first view, it takes as many and saves in 6, a return visit in 5', async (t) => {
+  const visit = await visitor(t, { firstView: false })
   const { trip, shown, saved } = await visit()
   await trip(PAGE)
   await trip(SCRIPT)

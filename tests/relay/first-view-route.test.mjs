@@ -1,11 +1,16 @@
-// The token route of `createServer` adds a document's state for a page with the option `firstView`.
+// The token route of `createServer` adds a document's state for a page that asks for a first view.
+// `start=false` is what a page sends by default.
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
+import { cpSync } from 'node:fs'
 import path from 'node:path'
-import { it } from 'node:test'
+import { describe, it } from 'node:test'
 import fastify from 'fastify'
-import { appServer, listening, relaysOf, requestToken, siteOf } from './app-server.mjs'
-import { folderWith } from './support.mjs'
+import { imported as conflux } from '../node/support.mjs'
+import { appServer, entry, listening, relaysOf, requestToken, siteOf } from './app-server.mjs'
+import { eventually, folderWith } from './support.mjs'
+
+const { createShared } = await entry('sharednode.js')
 
 const ANN = { cookie: 'ann' }
 const TOKEN = /^[\w-]+\.[\w-]+\.[\w-]+$/
@@ -28,6 +33,15 @@ const withRoom = async (t, options) => {
 }
 const ask = ({ site }, headers = ANN, query = 'firstView=1&room=r') =>
   requestToken(site, headers, query)
+/** A document in the room `r`, with a token that may write. */
+const editor = async (t, server) => {
+  const token = await server.token('r', { sub: 'bob', role: 'write' })
+  const channel = { url: `${server.site}/conflux`, token }
+  const page = createShared({ ...DOCUMENT.shared, conflux, room: 'r', channel })
+  t.after(page.close)
+  await page.ready()
+  return page
+}
 const roomsOf = async (server) => (await (await server.fetch('/api/rooms')).json()).rooms
 
 it('responds with the token and the stored values, which no proxy may cache', async (t) => {
@@ -117,4 +131,76 @@ it('does not wait for a relay that hangs', async (t) => {
   const { text } = await ask(server).finally(() => process.kill(relay, 'SIGCONT'))
   assert.match(text, TOKEN)
   assert.deepEqual(server.errors, [])
+})
+
+describe('by default', () => {
+  const askByDefault = (server, headers = ANN, room = 'r', version = 1) =>
+    ask(server, headers, `firstView=${version}&start=false&room=${room}`)
+  const viewOf = ({ text }) => JSON.parse(text.split('\n')[1])
+  const storedOf = async (server) =>
+    (await server.fetch('/api/rooms/r?latest=true&save=false')).json()
+
+  /** A server whose `opened` counts the judges that it has started. */
+  const counting = async (t, options) => {
+    const opened = []
+    const onOpen = () => void opened.push(true)
+    return Object.assign(await listening(t, { ...DOCUMENT, onOpen, ...options }), { opened })
+  }
+
+  it('has the saved state of a room that is not open, and does not open it', async (t) => {
+    const data = path.join(folderWith(), 'data')
+    const first = await withRoom(t, { data })
+    await first.perform('r', 'put', [{ title: 'Saved' }])
+    const explicit = viewOf(await ask(first))
+    await first.close()
+    const server = await counting(t, { data })
+    const { state, epoch, index } = viewOf(await askByDefault(server))
+    assert.deepEqual([state, epoch], [explicit.state, explicit.epoch])
+    assert.ok(index >= explicit.index)
+    assert.deepEqual(server.opened, [])
+  })
+
+  it('has the unsaved changes of a running judge, and causes no save', async (t) => {
+    const server = await withRoom(t, { idleTimeout: 600_000 })
+    const page = await editor(t, server)
+    await page.settled(page.set('title', 'Unsaved'))
+    assert.equal(viewOf(await askByDefault(server)).state.doc.title, 'Unsaved')
+    assert.equal((await storedOf(server)).actions.length, 1)
+  })
+
+  it('has no state if the saved one is stale, and starts no judge, unlike the option', async (t) => {
+    const data = path.join(folderWith(), 'data')
+    const first = await withRoom(t, { data })
+    const page = await editor(t, first)
+    await page.settled(page.set('title', 'Unsaved'))
+    // A copy of the files is what a crash would leave.
+    const copy = path.join(folderWith(), 'data')
+    cpSync(data, copy, { recursive: true })
+    const server = await counting(t, { data: copy })
+    assert.equal((await storedOf(server)).actions.length, 1)
+    assert.match((await askByDefault(server)).text, TOKEN)
+    assert.deepEqual(server.opened, [])
+    assert.equal(viewOf(await ask(server)).state.doc.title, 'Unsaved')
+    await eventually(() => server.opened.length === 1)
+  })
+
+  it('has only the ciphertext of a sealed value', async (t) => {
+    const seed = ({ seal }) => ({ title: 'The plan', hand: seal('ace of spades', 'hand') })
+    const server = await withRoom(t, { seed, sealKeys: [randomBytes(32).toString('base64url')] })
+    const answer = await askByDefault(server)
+    assert.equal(viewOf(answer).state.doc.hand, (await server.read('r')).state.hand)
+    assert.doesNotMatch(answer.text, /spades/)
+  })
+
+  it('has no state for a stranger, another version, or a new, large or deleted room', async (t) => {
+    const server = await withRoom(t)
+    assert.equal((await askByDefault(server, { cookie: 'eve' })).status, 403)
+    assert.match((await askByDefault(server, ANN, 'r', 2)).text, TOKEN)
+    assert.match((await askByDefault(server, ANN, 'new')).text, TOKEN)
+    assert.equal((await roomsOf(server)).length, 1)
+    await server.perform('r', 'put', [{ a: 'a'.repeat(1_200_000) }])
+    assert.match((await askByDefault(server)).text, TOKEN)
+    assert.ok((await server.fetch('/api/rooms/r', { method: 'DELETE' })).ok)
+    assert.match((await askByDefault(server)).text, TOKEN)
+  })
 })

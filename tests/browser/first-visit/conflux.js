@@ -8,7 +8,7 @@ const token = async () => (await fetch(`/login/token?room=${room}`)).text()
 const board = createShared({
   room,
   initial: { cards: [] },
-  ...(query.has('firstView') && { firstView: true }),
+  ...(query.has('firstView') && { firstView: query.get('firstView') !== 'false' }),
   ...(query.has('ownToken') && {
     channel: { name: 'websocket', url: `ws://${location.host}/conflux/ws`, token },
   }),

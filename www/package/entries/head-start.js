@@ -3,6 +3,7 @@
 import { keyOfHeaders, requestToken, urlsOf, withQuery } from '../common/address.js'
 import { MAX_HANDSHAKES } from '../common/channel.js'
 import { loginStamp, readLogin } from '../common/login.js'
+import { isFirstVisit } from '../storage/first-visit.js'
 
 /** @import { HeadStart } from '../common/channel.js' */
 /** @import { SharedDocument } from '../sync/document/shared-document.js' */
@@ -15,7 +16,7 @@ let opening = []
  * @type {(document: SharedDocument, engine: Promise<unknown>) => HeadStart | undefined}
  */
 export const startEarly = (document, engine) => {
-  const { room, channel: given, firstView, version = 1 } = document.options
+  const { room, channel: given, conflux, firstView, version = 1 } = document.options
   /** @type {any} */
   const channel = { ...given, room }
   const { url, route } = urlsOf(channel) ?? {}
@@ -34,29 +35,33 @@ export const startEarly = (document, engine) => {
   // The app's own functions may depend on what it sets up after `createShared`.
   if (!route || (typeof channel.headers === 'function' && !firstView)) return head
 
-  /** @param {unknown} wantsView */
-  const request = (wantsView) =>
-    requestToken(withQuery(route, wantsView ? `early=1&firstView=${version}` : 'early=1'), channel)
+  // The app's own `conflux` may join another server, and its own route knows no first view.
+  const wantsView = (firstView ?? !(conflux || channel.tokenUrl)) && document.isWaitingForState
+  const forView = `&firstView=${version}${firstView ? '' : '&start=false'}`
+  /** @param {unknown} withView */
+  const request = (withView) =>
+    requestToken(withQuery(route, `early=1${withView ? forView : ''}`), channel)
   // After any failure, the node shows the state or reports what is wrong.
   const no = () => false
-  const script = firstView && import('./sharedfirstview.js')
-  const isFirst = script && script.then(({ isFirstVisit }) => isFirstVisit(url, room), no)
+  const isFirst = wantsView && isFirstVisit(url, room)
   // A browser that is new to the server need not wait for that answer. Others wait at most until
-  // the engine has loaded, because IndexedDB can hang.
+  // the engine has loaded, because IndexedDB can hang, and a view would then gain nothing.
   const token =
     isFirst && url in readLogin().users
       ? Promise.race([isFirst, engine.then(no, no)]).then(request)
-      : request(firstView)
+      : request(wantsView)
   head.token = token
   token.then(
     ({ response }) => (head.response = response),
     () => delete head.token,
   )
-  if (script)
-    Promise.all([script, isFirst, token])
-      .then(
-        ([{ showFirstView }, is, { view }]) => is && view && showFirstView(document, view, head),
-      )
-      .catch(no)
+  const show = async () => {
+    // By default the script waits for a view, because a new or a large room has none.
+    if (!(await isFirst) || !(firstView || (await token).view)) return
+    const { showFirstView } = await import('./sharedfirstview.js')
+    const { view } = await token
+    if (view) showFirstView(document, view, head)
+  }
+  show().catch(no)
   return head
 }

@@ -1,3 +1,2 @@
-// The part of `conflux-wasm/shared` that only a document with the option `firstView` loads.
-export { isFirstVisit } from '../storage/first-visit.js'
+// The part of `conflux-wasm/shared` that only a document with a fetched first view loads.
 export { showFirstView } from '../sync/document/fetched-view.js'

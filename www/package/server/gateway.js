@@ -249,7 +249,8 @@ export class Gateway {
     const asked = { forApp, room, devUser: query.get('user'), revocations: () => this.revocations }
     const answer = route === START_OVER ? startOver : answerToken
     const [status, text] = await answer(this.#settings, asked)
-    const page = { token: text, room, version: Number(query.get('firstView')) }
+    const [version, startsJudge] = [Number(query.get('firstView')), query.get('start') !== 'false']
+    const page = { token: text, room, version, startsJudge }
     const wantsView = status === 200 && query.has('firstView') && acceptsGzip(request)
     const withView = wantsView && (await firstViewBody(this.#settings.fetch, page))
     const body = withView || (status < 300 ? text : `conflux: ${text}\n`)

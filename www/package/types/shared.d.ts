@@ -172,7 +172,9 @@ export interface SharedOptions<State, M extends Methods = Methods>
   room?: string
   /**
    * On a browser's first visit to the `room`, shows its stored state before the engine has loaded.
-   * The state comes with the token from `createServer`, and `hasState` is then `true`.
+   * The state comes with the token from `createServer`, and `hasState` is then `true`. By default,
+   * that happens if the server need not open the room for it, and there is no `headers` function,
+   * `tokenUrl` or `conflux`. `true` lifts these conditions, and shows the state one round trip sooner.
    */
   firstView?: boolean
   /** More about the connection, such as the `url` of a server on another origin. */

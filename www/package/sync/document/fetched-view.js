@@ -1,5 +1,5 @@
-// Shows the state that has come with a document's first token (the option `firstView`), like one
-// that a server has rendered. If anything is in the way, the page waits for its node as usual.
+// Shows the state that has come with a document's first token, like one that a server has
+// rendered. If anything is in the way, the page waits for its node as usual.
 import { ShownView } from './shown-view.js'
 import { fail } from '../../common/errors.js'
 import { jobs } from '../../common/finishing.js'

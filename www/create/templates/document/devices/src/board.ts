@@ -6,7 +6,7 @@ import { rules } from './rules'
 export const board = createShared({
   // Pages in the same room share one document. src/server.ts decides who may enter.
   room: '__NAME__',
-  // A new visitor sees the stored list while Conflux is still loading.
+  // A new visitor sees the stored list as early as possible, while Conflux is still loading.
   firstView: true,
   ...rules,
   onRejected: (error) => alert(error.message),
