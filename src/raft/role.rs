@@ -9,6 +9,7 @@ use crate::sorted::{SortedMap, SortedSet};
 
 /// A node's role, with the state that only this role has.
 #[derive(Clone, Debug)]
+#[allow(clippy::large_enum_variant, reason = "a node has one role, so a box would save nothing")]
 pub(super) enum Role {
     Follower,
     PreCandidate(Votes),

@@ -152,15 +152,16 @@ extern "C" {
         begins: bool,
         bytes: Vec<u8>,
     ) -> Result<(), JsValue>;
-    /// Asks for a call of `CoreNode.turn`: at the end of this turn, or if `late`, once the page has
-    /// done what else waits. JavaScript enters the core only through functions of the shell, because
-    /// these catch what a trap throws.
+    /// Asks for a call of `CoreNode.turn`: at the end of this turn, or, if a timer has fired
+    /// (`due`), once its function has returned; `late`: once the page has done what else waits.
+    /// JavaScript enters the core only through functions of the shell, because these catch what a
+    /// trap throws.
     #[wasm_bindgen(method, catch)]
-    pub fn turn(this: &Hooks, late: bool) -> Result<(), JsValue>;
-    /// Sets the timer that calls `CoreNode.turn` after so many ms, or clears it. A page that
-    /// `is_hidden` also needs one that the browser does not slow down.
+    pub fn turn(this: &Hooks, due: bool, late: bool) -> Result<(), JsValue>;
+    /// Asks for a call of `CoreNode.turn` after so many ms, by a timer that is not slow in a hidden
+    /// page.
     #[wasm_bindgen(method, catch)]
-    pub fn wake(this: &Hooks, ms: Option<u32>, is_hidden: bool) -> Result<(), JsValue>;
+    pub fn wake(this: &Hooks, ms: u32) -> Result<(), JsValue>;
     /// A node says this about itself, in JSON; nothing any more if that is empty. `more`: another
     /// call follows at once.
     #[wasm_bindgen(method, catch)]

@@ -11,8 +11,9 @@ mod hooks;
 mod machine;
 
 use std::cell::{Cell, RefCell};
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
+use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
 
 pub use self::asks::read_last_saved;
@@ -38,7 +39,8 @@ extern "C" {
     fn performance_now() -> f64;
 }
 
-/// The longest time for which a timer is set, in ms. `setTimeout` fires at once for very long ones.
+/// The longest time for which a timer is set, in ms. A timer of a node that has crashed cannot be
+/// removed, and keeps a Node.js process alive until it has fired.
 const LONGEST_TIMER: Time = 10_000;
 
 /// How long a host works before it lets the page do something else, in ms: a page that answers its
@@ -86,6 +88,7 @@ pub struct Performing {
 
 /// A host with its JavaScript objects.
 pub struct WebHost {
+    this: Weak<WebHost>,
     core: RefCell<Host<State>>,
     /// The effects that the next [`WebHost::flush`] carries out.
     effects: RefCell<Vec<Effect>>,
@@ -105,8 +108,8 @@ pub struct WebHost {
     is_untold: Cell<bool>,
     /// The shell was asked to call [`WebHost::turn`].
     scheduled: Cell<bool>,
-    /// The deadline for which the shell's timer is set.
-    timer: Cell<Option<Time>>,
+    /// The timer, and the deadline for which it was set.
+    timer: RefCell<Option<(Time, Timeout)>>,
     paused: Cell<bool>,
     isolated: Cell<bool>,
     closing: Cell<bool>,
@@ -142,7 +145,8 @@ impl WebHost {
         let initial = State::from(initial);
         let core = Host::new(options.settings, initial.clone(), !hidden, now, seed);
         let id = core.id();
-        let host = Rc::new(Self {
+        let host = Rc::new_cyclic(|this| Self {
+            this: this.clone(),
             core: RefCell::new(core),
             effects: RefCell::default(),
             hooks,
@@ -153,7 +157,7 @@ impl WebHost {
             is_untold: Cell::new(false),
             postponed: RefCell::default(),
             scheduled: Cell::new(false),
-            timer: Cell::new(None),
+            timer: RefCell::default(),
             paused: Cell::new(false),
             isolated: Cell::new(false),
             closing: Cell::new(false),
@@ -356,7 +360,7 @@ impl WebHost {
         if !self.pumping.get() && !self.scheduled.get() {
             // If the shell throws (its stack may be full), the next input or timer asks again.
             let is_late = self.postponed.borrow().is_some();
-            self.scheduled.set(self.hooks.turn(is_late).is_ok());
+            self.scheduled.set(self.hooks.turn(false, is_late).is_ok());
         }
     }
 
@@ -697,17 +701,25 @@ impl WebHost {
     /// because deadlines mostly move into the future; when it fires, the next one is set.
     fn arm(&self) {
         let Some(deadline) = self.core.borrow().deadline() else { return self.disarm() };
-        if self.timer.get().is_some_and(|at| at <= deadline) {
+        if self.timer.borrow().as_ref().is_some_and(|(at, _)| *at <= deadline) {
             return;
         }
         let pause = deadline.saturating_sub(now()).min(LONGEST_TIMER) as u32;
-        let is_set = self.hooks.wake(Some(pause), self.hidden.get()).is_ok();
-        self.timer.set(is_set.then_some(deadline));
+        if self.hidden.get() {
+            let _ = self.hooks.wake(pause);
+        }
+        let weak = self.this.clone();
+        let timeout = Timeout::new(pause, move || {
+            // Nothing more is done here: nobody would catch a trap. And the timer owns this
+            // closure, so it must not be dropped before the closure returns.
+            if let Some(host) = weak.upgrade() {
+                let _ = host.hooks.turn(true, false);
+            }
+        });
+        self.timer.replace(Some((deadline, timeout)));
     }
 
     fn disarm(&self) {
-        if self.timer.take().is_some() {
-            let _ = self.hooks.wake(None, false);
-        }
+        self.timer.take();
     }
 }

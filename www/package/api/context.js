@@ -104,8 +104,6 @@ export class Context {
    * @type {{ committed?: unknown, provisional?: unknown, isPrediction?: boolean } | undefined}
    */
   running
-  /** @type {ReturnType<typeof setTimeout> | undefined} The core's timer. */
-  timer
   /** @type {unknown} */ emittedProvisional
   pacer = new ReplayPacer()
   /** @type {Channel & { open?(): void } | undefined} */ channel

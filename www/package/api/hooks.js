@@ -131,17 +131,13 @@ const createTurns = (context) => {
   }
   const [handleInputs, handleTimer] = [() => turn(false), () => turn(true)]
   return {
-    turn(isLate) {
-      if (context.predecessor) context.predecessor.then(handleInputs)
-      else if (isLate) afterOthers(handleInputs)
-      else afterThis(handleInputs)
+    turn(isDue, isLate) {
+      const handle = isDue ? handleTimer : handleInputs
+      if (context.predecessor) context.predecessor.then(handle)
+      else if (isLate) afterOthers(handle)
+      else afterThis(handle)
     },
-    wake(ms, isHidden) {
-      clearTimeout(context.timer)
-      if (ms === undefined) return
-      context.timer = setTimeout(handleTimer, ms)
-      if (isHidden) context.page?.wake(ms)
-    },
+    wake: (ms) => context.page?.wake(ms),
   }
 }
 

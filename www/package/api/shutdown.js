@@ -25,7 +25,6 @@ export const mute = (object) => {
  * @type {(context: Context, error: Error, status: () => Status) => void}
  */
 export const stop = (context, error, status) => {
-  clearTimeout(context.timer)
   context.page?.end()
   context.pacer.cancel()
   context.tabs?.close()
@@ -94,7 +93,6 @@ export const retire = (context) => {
   stop(context, fail('CLOSED', 'the node is closed'), () => status)
   // Not at once: the core is calling this function and is still in use.
   queueMicrotask(() => {
-    clearTimeout(context.timer)
     core.free()
     context.connection?.free()
     context.isFreed = true
