@@ -47,34 +47,33 @@ const quiet = async (proxy) => {
   }
 }
 
-/** The round trips until the content shows and until the edit is saved, and the bytes until then. */
-const countTrips = async (context, proxy, { site, query }) => {
-  const board = await openBoard(await context.newPage(), site, proxy.port, query)
-  const bytesBefore = proxy.bytes
-  const counts = {}
-  const send = async (batch, trips) => {
-    for (const item of batch) item.send()
-    await quiet(proxy)
-    const { painted, saved } = await board.progress()
-    if (painted) counts.shown ??= trips
-    if (painted) counts.bytes ??= proxy.bytes - bytesBefore
-    if (saved) counts.saved = trips
+/**
+ * The round trips until the content shows and until the edit is saved, and the bytes until then. With
+ * `delaysEngine`, the engine comes only when nothing else is left, which shows whether the content needs it.
+ */
+const countTrips =
+  (delaysEngine) =>
+  async (context, proxy, { site, query }) => {
+    const board = await openBoard(await context.newPage(), site, proxy.port, query)
+    const bytesBefore = proxy.bytes
+    const counts = {}
+    for (let trips = 0; !counts.saved;) {
+      const batch = proxy.held.splice(0)
+      if (batch.length > 0) trips++
+      const isEngine = ({ name }) => ENGINE.includes(name)
+      const later = delaysEngine && !batch.every(isEngine) ? batch.filter(isEngine) : []
+      proxy.held.push(...later)
+      for (const item of batch) if (!later.includes(item)) item.send()
+      await quiet(proxy)
+      const { painted, saved } = await board.progress()
+      if (painted) counts.shown ??= trips
+      if (painted) counts.bytes ??= proxy.bytes - bytesBefore
+      if (saved) counts.saved = trips
+    }
+    await board.close()
+    proxy.held.length = 0
+    return counts
   }
-  for (let trips = 0; !counts.saved;) {
-    const batch = proxy.held.splice(0)
-    if (batch.length > 0) trips++
-    // In two steps, to see whether the content needs the engine's bytes.
-    const later = 'firstView' in query ? batch.filter(({ name }) => ENGINE.includes(name)) : []
-    await send(
-      batch.filter((item) => !later.includes(item)),
-      trips,
-    )
-    if (later.length > 0) await send(later, trips)
-  }
-  await board.close()
-  proxy.held.length = 0
-  return counts
-}
 
 /** The ms from the navigation until the content is painted, and until the edit is saved. */
 const time = async (context, link, { site, query }) => {
@@ -114,12 +113,14 @@ export const prepareVisits = async (browser, results) => {
   const add = (what, who, unit, value) => results.add(what, who, unit, value, HOCUSPOCUS)
   // Counts do not vary, so once is enough. That also warms up the servers.
   for (const { who, ...subject } of subjects) {
-    const proxy = await lockStep(subject.site.port)
-    for (const { name, ...counts } of await visitTwice(browser, proxy, subject, countTrips)) {
-      add(`${name}: round trips until the content shows`, who, 'round trips', counts.shown)
-      add(`${name}: round trips until an edit is saved`, who, 'round trips', counts.saved)
-      add(`${name}: download that the content needs`, who, 'KB', counts.bytes / 1000)
+    const count = async (delaysEngine) =>
+      visitTwice(browser, await lockStep(subject.site.port), subject, countTrips(delaysEngine))
+    for (const { name, shown, saved } of await count(false)) {
+      add(`${name}: round trips until the content shows`, who, 'round trips', shown)
+      add(`${name}: round trips until an edit is saved`, who, 'round trips', saved)
     }
+    for (const { name, bytes } of await count(true))
+      add(`${name}: download that the content needs`, who, 'KB', bytes / 1000)
   }
   return {
     async measure(round) {
