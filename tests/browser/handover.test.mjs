@@ -91,7 +91,7 @@ it('a stalled tab that replaces what another has sent is told', async (t) => {
   const first = await stall(t, 'replaced')
   const outcomes = `Promise.all([${TYPE}, ${STORED}.then(() => void ${ONLINE})])`
   assert.equal((await first.evaluate(outcomes))[0], 'OUTCOME_UNKNOWN')
-  await expectState(first, [...'abc'], [['OUTCOME_UNKNOWN', 'b']])
+  await expectState(first, [...'abc'], [['OUTCOME_UNKNOWN', 'd']])
 })
 
 const untilCached = (page, word) =>
