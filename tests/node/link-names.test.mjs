@@ -28,10 +28,11 @@ const release = (name) => {
     7,
     ...exports,
   ])
-  return minifyLinkNames(
-    wasm,
+  const { modules, script } = minifyLinkNames(
+    [wasm],
     `return new WebAssembly.Instance(module, { host: { answer: () => 7 } }).exports.${name}()`,
   )
+  return { wasm: modules[0], script }
 }
 const run = ({ script }, { wasm }) => new Function('module', script)(new WebAssembly.Module(wasm))
 
