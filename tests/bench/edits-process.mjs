@@ -17,7 +17,9 @@ const placeOf = (n) => (n * 7919) % size
 const entries = () => records().map((it) => [it.id, it])
 
 const withX = (items, n, more) => {
-  const [id, changes] = [idOf(placeOf(n)), { x: 1000 + n, ...more }]
+  const changes = { x: 1000 + n, ...more }
+  // By place, because other edits remove the first records of a list.
+  const id = Array.isArray(items) ? items[placeOf(n)].id : idOf(placeOf(n))
   if (Array.isArray(items)) return items.map((it) => (it.id === id ? { ...it, ...changes } : it))
   if (items instanceof Map) return new Map(items).set(id, { ...items.get(id), ...changes })
   return { ...items, [id]: { ...items[id], ...changes } }
