@@ -157,11 +157,7 @@ export const renderReport = async (run) => {
     used.add(contest)
     return row
   }
-  // The table and the budgets of edits appear with the first recorded run of `pages`.
-  const hasEdits = contests.some(({ name }) => name === 'pages')
-  const tables = Object.entries(TABLES)
-    .filter(([name]) => hasEdits || name !== 'edit')
-    .map(([name, render]) => [name, render(find)])
+  const tables = Object.entries(TABLES).map(([name, render]) => [name, render(find)])
   const summarized = contests.filter(({ name }) => used.has(name))
   return {
     'performance.md': await fill('performance.md', {
@@ -170,7 +166,7 @@ export const renderReport = async (run) => {
     }),
     'performance.svg': chart('Time until another tab paints a drag or an import', panels(find)),
     'internals/benchmarks.md': await fill('internals/benchmarks.md', {
-      budgets: budgets(find, hasEdits),
+      budgets: budgets(find),
       methods: contests
         .map(({ name, compares }) => `### ${name}\n\n${wrap(compares)}`)
         .join('\n\n'),

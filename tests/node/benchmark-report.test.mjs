@@ -121,7 +121,7 @@ it('another commit is printed by the runner, and left out of the docs', async ()
 it('the performance page says who is ahead as the recorded run does', async () => {
   const rows = (await recorded()).contests.flatMap(({ rows }) => rows)
   const find = (what, who) => rows.find((row) => row.what === what && row.who === who).p50
-  const [yjs, socket] = ['Yjs with y-indexeddb', 'y-websocket + y-indexeddb']
+  const yjs = 'Yjs with y-indexeddb'
   // The scenario, the subject with the lower figure, and the other one.
   for (const [what, lower, higher] of [
     ['drag, list of 10,000: memory', 'Conflux, `useShared`', yjs],
@@ -130,14 +130,15 @@ it('the performance page says who is ahead as the recorded run does', async () =
     ['gzipped', 'yjs and y-webrtc', 'conflux-wasm'],
     ['drag, 10,000 shapes: paint in the other tab', yjs, 'Conflux, `useShared`'],
     ['Vue, toggle all of 10,000: paint', 'Native state', 'Conflux'],
-    ['upload per key', socket, 'Conflux'],
+    ['a small edit in a room', 'Yjs', 'Conflux'],
+    ['a drag in an object of 10,000: paint in the other tab', 'Yjs', 'Conflux'],
     ['open a small room: time', 'Hocuspocus', 'Conflux'],
     ['resident memory per active room', 'Hocuspocus', 'conflux-wasm'],
     ['SQLite, a stream: Node.js CPU per edit', 'Hocuspocus', 'Conflux, document'],
   ])
     assert.ok(find(what, lower) < find(what, higher), `update docs/performance.md: ${what}`)
   const [small, large] = ['100', '20,000'].map((n) => find(`one field, list of ${n}`, 'Conflux'))
-  assert.equal(Math.round(large / small), 2, 'update "Cost of an edit" in docs/performance.md')
+  assert.equal(Math.round(large / small), 3, 'update "Cost of an edit" in docs/performance.md')
 })
 
 it('a failed or partial run is rejected', async () => {
