@@ -52,7 +52,10 @@ it('an edit reads only the records that it changes, in both stores', async (t) =
   const counted = (item) => {
     let { n } = item
     const get = () => (reads++, n)
-    return Object.defineProperty(item, 'n', { get, set: (value) => void (n = value) })
+    const set = (value) => {
+      n = value
+    }
+    return Object.defineProperty(item, 'n', { get, set })
   }
   const { bob, mine, theirs, sync } = await openStores(t, () => ({
     rows: recordsOf(SIZE, 'r').map(counted),
