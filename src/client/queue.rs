@@ -4,8 +4,8 @@
 //! knows which performs can have run: the session in the replicated state says whether they have. All
 //! others have not run.
 //!
-//! A new perform is sent at once, because the record that stores it also marks it as sent. Only one that
-//! was stored unsent, as during an outage, waits until its mark is durable.
+//! A page's new perform is sent at once, because the record that stores it also marks it as sent. Only one
+//! that was stored unsent, as during an outage, waits until its mark is durable.
 //!
 //! That a perform is settled may be stored late: the next page would only ask for its outcome again. So
 //! during a *series* of performs, such as a drag, that waits for the next perform's record.
@@ -76,6 +76,8 @@ pub(super) struct Queue {
     next_by: Time,
     /// The same, but 0 unless the newest perform has done so.
     series_ends: Time,
+    /// See [`super::Client::keep_before_sending`].
+    pub(super) stores_first: bool,
 }
 
 impl Queue {
@@ -96,6 +98,7 @@ impl Queue {
             cleared,
             next_by: 0,
             series_ends: 0,
+            stores_first: false,
         }
     }
 
@@ -145,9 +148,9 @@ impl Queue {
         self.begins = true;
     }
 
-    /// Whether storage has no perform that it calls unsent, so that new ones need not wait.
+    /// Whether new performs need not wait for storage, which has none that it calls unsent.
     pub(super) fn is_clear(&self) -> bool {
-        self.cleared.max(self.durable.sent) >= self.known
+        !self.stores_first && self.cleared.max(self.durable.sent) >= self.known
     }
 
     /// The performs before `end` are to be sent. Returns up to where that is possible already.

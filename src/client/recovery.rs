@@ -41,6 +41,13 @@ impl Client {
         own.nonce = session_nonce(own.nonce, true);
     }
 
+    /// Like [`Self::keep`], but a perform is sent only once it is stored. A caller needs that if it
+    /// would make a perform again that storage lacks.
+    pub fn keep_before_sending(&mut self) {
+        self.keep();
+        self.own_mut().queue.iter_mut().for_each(|queue| queue.stores_first = true);
+    }
+
     /// The caller will [`Self::seal`] the session when its page leaves.
     pub fn expect_sealing(&mut self) {
         self.may_seal = true;

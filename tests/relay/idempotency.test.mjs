@@ -143,6 +143,24 @@ it('reads what released relays have stored', { skip: needs('sqlite3') }, async (
   assert.deepEqual(await visit(t, server), ['a', 'a'])
 })
 
+it('sends nothing until its key is stored', { skip: needs('sqlite3') }, async (t) => {
+  const first = await relay(t)
+  const node = join(t, first)
+  assert.equal((await first.perform({ method: 'noop' }))[0], 200)
+  await sql(
+    first,
+    "CREATE TRIGGER stop BEFORE INSERT ON conflux_requests BEGIN SELECT raise(ABORT, 'no key is stored'); END",
+  )
+  assert.deepEqual(await order(first, 'a', 500), [504, 'TIMEOUT'])
+  await first.stop()
+  await node.close()
+  await sql(first, 'DROP TRIGGER stop')
+  const second = await relay(t, [], { cwd: first.cwd })
+  join(t, second)
+  assert.deepEqual(await order(second, 'a'), [200, 'a'])
+  assert.deepEqual(await visit(t, second), ['a'])
+})
+
 it(
   'performs once when two relays get the same requests at the same time',
   { skip: needs('postgres', 'openssl', 'redis') },

@@ -3,8 +3,8 @@
 //! An agent follows the room's log as every guest does, and its performs go to the judge. It runs no code of
 //! the application, so it never judges and knows no state.
 //!
-//! Its client works as that of a page with an offline queue: it sends a perform, and acknowledges an
-//! outcome, only when that is stored. Here the storage is the request's `Idempotency-Key`.
+//! Its client sends a perform, and acknowledges an outcome, only when that is stored under the request's
+//! `Idempotency-Key`.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
@@ -163,7 +163,7 @@ struct Agent {
 impl Agent {
     fn new(registry: Arc<Registry>, room: &str, access: Access, config: Config) -> Self {
         let mut client = Client::new(config, random());
-        client.keep();
+        client.keep_before_sending();
         let mut agent = Self {
             registry,
             room: room.into(),
