@@ -316,9 +316,11 @@ impl Judge {
             count => first..=first + count - 1,
         };
         // The outcome of a client's only perform follows at once, and says more than a receipt, which
-        // would be a third of a server's socket writes. If the outcome is late, the client asks.
-        let is_alone = matches!(&requests[..], [only] if only.args.len() <= SMALL_REQUEST);
-        let needs_receipt = !(self.is_service && is_alone && (first, first) == (ack, active.next));
+        // would be a third of a server's socket writes. If the outcome is late, the client asks. A page's
+        // acknowledgement lags by one in a series, because its journal must store the outcome first.
+        let is_small = matches!(&requests[..], [only] if only.args.len() <= SMALL_REQUEST);
+        let is_alone = first == active.next && first.saturating_sub(ack) <= 1;
+        let needs_receipt = !(self.is_service && is_small && is_alone);
         for (seq, request) in (first..).zip(requests) {
             if seq == active.next && (is_compatible || request.method.is_none()) {
                 active.next += 1;

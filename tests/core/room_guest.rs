@@ -141,7 +141,7 @@ fn nobody_performs_in_the_session_of_another_guest() {
 
 #[test]
 fn a_service_omits_only_the_receipt_of_a_single_small_perform() {
-    let receipts = |is_service, bytes, numbers: [u64; 2]| {
+    let receipts = |is_service, bytes, numbers: [u64; 3]| {
         let config = store::Config { version: 1, is_service, ..store::Config::default() };
         let mut judge = Guest::with(config, 2);
         judge.begin(1, true);
@@ -161,10 +161,10 @@ fn a_service_omits_only_the_receipt_of_a_single_small_perform() {
             })
         })
     };
-    assert_eq!(receipts(true, 1, [1, 1]), [false, true], "a repeat");
-    assert_eq!(receipts(true, 1, [1, 2]), [false, true], "two in flight");
-    assert_eq!(receipts(true, 5_000, [1, 2]), [true, true], "large arguments");
-    assert_eq!(receipts(false, 1, [1, 2]), [true, true], "a page judges");
+    assert_eq!(receipts(true, 1, [1, 1, 1]), [false, true, true], "a repeat");
+    assert_eq!(receipts(true, 1, [1, 2, 3]), [false, false, true], "more than a journal's lag");
+    assert_eq!(receipts(true, 5_000, [1, 2, 3]), [true; 3], "large arguments");
+    assert_eq!(receipts(false, 1, [1, 2, 3]), [true; 3], "a page judges");
 }
 
 #[test]
