@@ -3,6 +3,7 @@
 import {
   COLLECTIONS,
   DISK,
+  FIRST_BURST,
   FIRST_DOWNLOAD,
   FIRST_VIEW,
   FOLLOWER,
@@ -141,6 +142,7 @@ const editBudgets = (find) => {
     const { p50, unit } = find(contest, what, 'Conflux')
     return budget(label, contest, p50, limit, unit)
   }
+  const burst = find('burst', FIRST_BURST, 'Conflux').ratio ?? NaN
   return [
     ofRatio('CPU per small edit in a room, two pages, vs. Yjs', 'pages', ROOM_EDIT, 1),
     ofRatio('CPU per small edit between tabs, vs. Yjs', 'pages', TAB_EDIT, 1.5),
@@ -173,6 +175,7 @@ const editBudgets = (find) => {
       FIRST_DOWNLOAD,
       240,
     ),
+    budget('A first burst of 2,000 performs: time vs. conflux 1.1.8', 'burst', 1 / burst, 1 / 8),
   ]
 }
 

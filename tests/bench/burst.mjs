@@ -5,9 +5,8 @@ import { FIRST_BURST } from './summary.mjs'
 import { inTurn } from './table.mjs'
 
 export const compares =
-  'A new Node.js process starts three nodes on the memory channel, and the leader performs 2,000 actions at once, before V8 has optimized ' +
-  'the code. They are timed until a subscriber has seen them all. The baseline is the npm package conflux 1.1.8 with the same options. ' +
-  'It has no row if it finishes in no round within 30 s.'
+  'A new Node.js process starts three nodes on the memory channel, and the leader performs one action and then 2,000 at once, before V8 has optimized ' +
+  'the code. They are timed until a subscriber has seen them all. The baseline is the npm package conflux 1.1.8 with the same options.'
 
 /** @param {{ results: import('./table.mjs').Results, rounds: (most: number) => Iterable<number> }} bench */
 export default async ({ results, rounds }) => {
