@@ -46,12 +46,15 @@ const EDITS = {
   'a key beside a shallow list': (store) => store.count++,
 }
 
-it('an edit reads only the records that it changes, in both stores', async (t) => {
+it('an edit tracks only the records that it changes, in both stores', async (t) => {
   let reads = 0
-  /** Counts the reads of the record's field, with or without Vue's proxy. */
+  /** Counts the reads of the record's field through Vue's proxy, which are the slow ones. */
   const counted = (item) => {
     let { n } = item
-    const get = () => (reads++, n)
+    function get() {
+      reads += vue.isReactive(this)
+      return n
+    }
     const set = (value) => {
       n = value
     }
@@ -77,12 +80,15 @@ it('an edit reads only the records that it changes, in both stores', async (t) =
   assert.equal(bob.status().canUndo, false, 'nothing is sent back')
 })
 
-it('an edit in a large object reads only the keys near it', async (t) => {
+it('an edit in a large object tracks only the keys near it', async (t) => {
   let reads = 0
   const { mine, theirs, sync } = await openStores(t, () => {
     const shapes = {}
     for (const item of recordsOf(5000, 's')) {
-      const get = () => (reads++, item)
+      function get() {
+        reads += vue.isReactive(this)
+        return item
+      }
       Object.defineProperty(shapes, item.id, {
         get,
         set() {},
@@ -151,6 +157,33 @@ for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 2); seed++)
     }
     assert.deepEqual([ann.rejected, bob.rejected], [[], []])
   })
+
+for (const length of [1, SIZE])
+  it(`a write that Vue misses is shared with the next edit, among ${length} records`, async (t) => {
+    const { mine, theirs, sync } = await openStores(t, () => ({
+      rows: recordsOf(length, 'r'),
+      isBusy: true,
+    }))
+    const file = { id: 'file', name: 'a', status: 'uploading' }
+    mine.rows.push(file)
+    await sync()
+    file.status = 'done'
+    mine.isBusy = false
+    await sync()
+    theirs.rows.at(-1).name = 'b'
+    await sync()
+    const expected = { id: 'file', name: 'b', status: 'done' }
+    assert.deepEqual(json([mine.rows.at(-1), theirs.rows.at(-1)]), [expected, expected])
+  })
+
+it('an object that was part of a cycle is shared once the cycle is gone', async (t) => {
+  const { ann, mine, theirs, sync } = await openStores(t, () => ({ x: { y: null }, z: null }))
+  mine.x.y = { x: mine.x }
+  fromPinia(mine).getState()
+  ;[mine.z, mine.x.y] = [mine.x.y, null]
+  await sync()
+  assert.deepEqual([ann.rejected, json(theirs.z)], [[], { x: { y: null } }])
+})
 
 it('a record that has left the store is followed again when it returns', async (t) => {
   const { mine, theirs, sync } = await openStores(t, () => ({ rows: recordsOf(200, 'r') }))

@@ -2,8 +2,8 @@
 // objects on its path. A large one has a memo for each chunk of its parts.
 import * as vue from 'vue'
 import { keysOf, rememberKeys } from '../common/difference.js'
-import { isContainer, isSameList } from '../sync/data/values.js'
-import { StoreCopies } from './mutable/store-copies.js'
+import { MAX_DEPTH, isContainer, isPlain, isSameList } from '../sync/data/values.js'
+import { StoreCopies, contentsOf, isMutable } from './mutable/store-copies.js'
 import { Memo } from './vue-memo.js'
 
 /** @typedef {{ members: any[], memo: Memo }} Chunk A run of a list's items, or of an object's keys. */
@@ -53,6 +53,25 @@ const membersOf = (value) => {
   else Reflect.ownKeys(value)
   const raw = vue.toRaw(value)
   return Array.isArray(raw) ? raw : Object.keys(raw)
+}
+
+/**
+ * Whether `data` has the contents of a store's value. It reads past Vue's proxies, which is many times as fast.
+ * @type {(shown: any, data: any, depth?: number) => boolean}
+ */
+const isCopy = (shown, data, depth = 0) => {
+  if (Object.is(shown, data) || depth > MAX_DEPTH) return true
+  const value = vue.toRaw(vue.isRef(data) ? shown : vue.unref(shown))
+  if (!isMutable(value) || !isMutable(data)) return Object.is(value, vue.toRaw(data))
+  if (!isPlain(value)) {
+    const [parts, copies] = [contentsOf(value), contentsOf(data)]
+    return (
+      parts.length === copies.length && parts.every((it, i) => isCopy(it, copies[i], depth + 1))
+    )
+  }
+  const keys = Object.keys(value)
+  for (const key of keys) if (!isCopy(value[key], data[key], depth + 1)) return false
+  return isSameList(keys, keysOf(data))
 }
 
 /** The chunks of a large list or object. */
@@ -113,6 +132,15 @@ export class VueCopies extends StoreCopies {
    */
   get state() {
     void this.#changes.value
+    const hasChanged = this.#root.isStale
+    const state = this.#copyState()
+    if (!hasChanged || isCopy(this.#store.$state, state)) return state
+    // Vue has missed a write, such as one to a `Date`, or to an object that the app had pushed.
+    this.#root.expire()
+    return this.#copyState()
+  }
+
+  #copyState() {
     return this.#root.get(() => {
       const old = this.#keys
       const keys = Object.keys(this.#store.$state)

@@ -41,6 +41,17 @@ export class Memo {
     return this.#value
   }
 
+  get isStale() {
+    return this.#isStale
+  }
+
+  /** Makes the next `get` compute everything again, and tells nobody. */
+  expire() {
+    if (this.#isStale) return
+    this.#isStale = true
+    for (const source of this.#sources) source.expire()
+  }
+
   invalidate = () => {
     if (this.#isStale) return
     this.#isStale = true

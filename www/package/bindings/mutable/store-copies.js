@@ -16,7 +16,7 @@ export const copyWith = (value, copy) => {
 }
 
 /** @type {(value: any) => unknown[]} */
-const contentsOf = (value) => {
+export const contentsOf = (value) => {
   if (value instanceof Date) return [value.getTime()]
   if (value instanceof Map) return [...value.keys(), ...value.values()]
   return Symbol.iterator in value ? [...value] : [...Object.keys(value), ...Object.values(value)]
