@@ -184,6 +184,30 @@ describe('by default', () => {
     await eventually(() => server.opened.length === 1)
   })
 
+  it('has no state for an outdated page, although the room is not migrated yet', async (t) => {
+    const data = path.join(folderWith(), 'data')
+    await (await withRoom(t, { data })).close()
+    const shared = { ...DOCUMENT.shared, version: 2, migrate: (stored) => stored }
+    const server = await counting(t, { data, shared })
+    assert.match((await askByDefault(server)).text, TOKEN)
+    assert.equal((await storedOf(server)).version, 1)
+  })
+
+  it('lets the relay refuse a large room, saved or not', async (t) => {
+    const server = await withRoom(t, { idleTimeout: 600_000 })
+    const statusOf = async (route, max) => (await server.fetch(`${route}maxBytes=${max}`)).status
+    const check = async (route) =>
+      assert.deepEqual([await statusOf(route, 9_000), await statusOf(route, 50_000)], [413, 200])
+    await server.perform('r', 'put', [{ a: 'a'.repeat(10_000) }])
+    await check('/api/rooms/r?latest=true&save=false&')
+    await check('/api/rooms/r/state?')
+    await eventually(async () => {
+      const { actions } = await (await server.fetch('/api/rooms/r?latest=true')).json()
+      return actions.length === 0
+    })
+    await check('/api/rooms/r?latest=true&')
+  })
+
   it('has only the ciphertext of a sealed value', async (t) => {
     const seed = ({ seal }) => ({ title: 'The plan', hand: seal('ace of spades', 'hand') })
     const server = await withRoom(t, { seed, sealKeys: [randomBytes(32).toString('base64url')] })

@@ -90,6 +90,29 @@ fn is_short(log: &dyn Log, room: &str) -> Result<bool, Error> {
     Ok(bytes < SHORT_LOG && records.last().is_some_and(|last| last.end.index >= end.index))
 }
 
+/// Whether the last snapshot and the records after it have more than `max` bytes. It decodes nothing,
+/// and reads little more than that.
+pub(crate) fn is_larger(log: &dyn Log, room: &str, max: usize) -> Result<bool, Error> {
+    let (mut at, mut bytes) = (Position::default(), 0);
+    if let Some(snapshot) = log.snapshot(room)? {
+        at = snapshot.at;
+        for number in 0..snapshot.chunks {
+            bytes += log.chunk(room, snapshot.id, number)?.map_or(0, |chunk| chunk.len());
+            if bytes > max {
+                return Ok(true);
+            }
+        }
+    }
+    while let Some(records @ [.., last]) = log.read(room, at, BATCH)?.as_deref() {
+        bytes += records.iter().map(|it| it.record.bytes()).sum::<usize>();
+        if bytes > max {
+            return Ok(true);
+        }
+        at = last.end;
+    }
+    Ok(false)
+}
+
 impl Follower {
     /// One that has read nothing yet, and keeps track of this session.
     pub(crate) fn watching(session: SessionRef) -> Self {

@@ -15,6 +15,9 @@ use crate::random;
 use crate::room::{Entrance, Registry};
 use crate::tokens::Access;
 
+/// How many bytes may wait for a visitor.
+const VISITOR_QUEUE: usize = 64 << 20;
+
 /// The guest leaves its room when this is dropped.
 pub(crate) struct Link {
     header: Header,
@@ -54,7 +57,7 @@ impl Link {
     ) -> Result<Self, CloseReason> {
         // As a service, so that this visit does not ask for one.
         let visitor = Visitor { may_judge: true, ..Access::open().visitor(random(), true) };
-        let link = Self::open_as(registry, room, visitor, usize::MAX)?;
+        let link = Self::open_as(registry, room, visitor, VISITOR_QUEUE)?;
         link.send_to_relay(vec![ToRelay::Enter { from }]);
         Ok(link)
     }

@@ -22,7 +22,7 @@ mod save;
 pub(crate) use self::agent::Agents;
 pub(crate) use self::answers::{Answer, Key, Progress};
 pub(crate) use self::calls::Call;
-pub(crate) use self::contents::{Action, Contents, Follower, News, cursor, json};
+pub(crate) use self::contents::{Action, Contents, Follower, News, cursor, is_larger, json};
 pub(crate) use self::link::Link;
 pub(crate) use self::listen::listen;
 pub(crate) use self::probe::{Current, Demand, Probe};

@@ -23,8 +23,6 @@ use crate::tokens::Access;
 
 const MAX_QUEUE: usize = 64 << 20;
 const REJOIN_AFTER: Duration = Duration::from_millis(50);
-/// The largest state that is fetched, in bytes.
-const MAX_STATE: usize = 256 << 20;
 
 /// A judge's committed state.
 #[derive(Serialize)]
@@ -101,7 +99,7 @@ impl Probe {
 
     /// A state with everything that was committed when the probe joined. `None` if the judge has
     /// none yet, was replaced, or has dropped this state to send someone else a newer one.
-    pub(crate) async fn fetch(&mut self) -> Result<Option<Current>, Answer> {
+    pub(crate) async fn fetch(&mut self, max_bytes: u64) -> Result<Option<Current>, Answer> {
         let (term, judge) = self.judge().await?;
         let (mut position, mut bytes) = (None, Vec::new());
         loop {
@@ -120,9 +118,9 @@ impl Probe {
             if !is_next || at.index < self.end.index {
                 return Ok(None);
             }
-            if total > MAX_STATE as u64 {
+            if total > max_bytes {
                 let why = format!(
-                    "the state is {total} bytes, over the limit of {MAX_STATE}: join the room to \
+                    "the state is {total} bytes, over the limit of {max_bytes}: join the room to \
                      read it"
                 );
                 return Err(Answer::error(413, "TOO_LARGE", why));

@@ -15,7 +15,7 @@ use super::extract::{Admitted, invalid};
 use super::lifecycle::check_not_deleted;
 use super::turns::Turns;
 use crate::Relay;
-use crate::agents::{Answer, Contents, Follower, request_save};
+use crate::agents::{Answer, Contents, Follower, is_larger, request_save};
 use crate::queue::lock;
 use crate::room::Registry;
 
@@ -27,10 +27,12 @@ const PAUSES: (Duration, Duration) = (Duration::from_millis(5), Duration::from_m
 const MAX_UNJUDGED: usize = 4_096;
 
 #[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub(super) struct Parameters {
     #[serde(default)]
     latest: bool,
     save: Option<bool>,
+    max_bytes: Option<usize>,
 }
 
 pub(super) async fn read(
@@ -38,7 +40,15 @@ pub(super) async fn read(
     Admitted(room, _): Admitted,
     query: Result<Query<Parameters>, QueryRejection>,
 ) -> Result<Json<Contents>, Answer> {
-    let Parameters { latest, save } = query.map_err(invalid)?.0;
+    let Parameters { latest, save, max_bytes } = query.map_err(invalid)?.0;
+    if let Some(max) = max_bytes {
+        let room = room.clone();
+        let checked = relay.registry.with_log(move |log| is_larger(log, &room, max)).await;
+        if checked.map_err(Answer::storage_failed)? {
+            let why = format!("the room has stored more than the {max} bytes of `maxBytes`");
+            return Err(Answer::error(413, "TOO_LARGE", why));
+        }
+    }
     let read = async || {
         check_not_deleted(&relay, &room).await?;
         let room = room.clone();

@@ -9,7 +9,7 @@ import { badArgument } from '../common/options.js'
 import { httpUrl } from '../common/relay-http.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
 import { OWN_OPTIONS, covers, readOptions } from './app-options.js'
-import { toAppState } from './app-state.js'
+import { toAppState, versionOf } from './app-state.js'
 import { attach } from './attach.js'
 import { ChildRelay, relayError, storeKey } from './child-relay.js'
 import { CALLS, createClient } from './client.js'
@@ -129,6 +129,7 @@ export class AppServer {
       sign: client[CALLS].token,
       locate: (route) => this.#locate(route),
       fetch: views.fetch,
+      versionOf: (room) => versionOf(serviceOf(room) ?? {}),
       view,
       report,
     })

@@ -5,6 +5,10 @@ import { defaultsOf, withDefaults } from '../sync/data/defaults.js'
 import { partsOf } from '../sync/data/parts.js'
 import { META, isPlain } from '../sync/data/values.js'
 
+/** @type {(options: Record<string, any>) => number} */
+export const versionOf = ({ shared, version }) =>
+  (internalsOf(shared)?.options ?? shared)?.version ?? version ?? 1
+
 /** @type {(json: any, options: Record<string, any>) => unknown} */
 export const toAppState = (json, { shared, deserialize }) => {
   const state = deserialize ? deserialize(json) : json

@@ -6,7 +6,7 @@ import { META, isPlain } from '../sync/data/values.js'
 
 /** The page's connection waits for its token, so a slower room gets no first view. In ms. */
 const TIMEOUT = 1000
-/** A larger state is not even parsed. In bytes, with the room's bookkeeping. */
+/** The relay does not even read a larger state. In bytes, with the room's bookkeeping. */
 const MAX_JSON = 1_000_000
 /** A larger response would compete with the download of the engine. In bytes. */
 const MAX_GZIPPED = 50_000
@@ -25,8 +25,7 @@ const fromAnyJudge = async (ask) => {
 }
 
 /**
- * Starts no judge, because that runs the app's hooks for a page that may never connect. A room that
- * is too large is also never serialized.
+ * Starts no judge, because that runs the app's hooks for a page that may never connect.
  * @type {(ask: Ask) => Promise<Current>}
  */
 const fromWhatIsThere = async (ask) => {
@@ -47,13 +46,13 @@ const fromWhatIsThere = async (ask) => {
  * @param {{ token: string, room: string, version: number, startsJudge: boolean }} page
  */
 export const firstViewBody = async (fetch, { token, room, version, startsJudge }) => {
-  const named = new URLSearchParams({ name: room, timeout: `${TIMEOUT}` })
+  const named = new URLSearchParams({ name: room, timeout: `${TIMEOUT}`, maxBytes: `${MAX_JSON}` })
   const headers = { authorization: `Bearer ${token}` }
   const signal = AbortSignal.timeout(TIMEOUT)
   /** @type {Ask} */
   const ask = async (route, query = '') => {
     const answer = await fetch(`/api/rooms/-${route}?${named}${query}`, { headers, signal })
-    if (answer.ok && Number(answer.headers.get('content-length')) <= MAX_JSON) return answer.json()
+    if (answer.ok) return answer.json()
     await answer.body?.cancel()
     throw new Error('the relay has no first view')
   }

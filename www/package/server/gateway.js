@@ -28,6 +28,7 @@ import { NOT_SERVED, answerToken } from './token-route.js'
  * @property {boolean} [allowBackend]
  * @property {(route: string) => URL} locate The HTTP URL of one of the relay's routes.
  * @property {Parameters<typeof firstViewBody>[0]} fetch
+ * @property {(room: string) => number} versionOf The version of the app that serves a room.
  * @property {(request: import('./view-route.js').ViewRequest) => Promise<Response>} view
  */
 /** @typedef {{ route: string, query: URLSearchParams }} Found */
@@ -251,7 +252,9 @@ export class Gateway {
     const [status, text] = await answer(this.#settings, asked)
     const [version, startsJudge] = [Number(query.get('firstView')), query.get('start') !== 'false']
     const page = { token: text, room, version, startsJudge }
-    const wantsView = status === 200 && query.has('firstView') && acceptsGzip(request)
+    // A room that the server has yet to migrate still has an outdated page's version.
+    const isCurrent = status === 200 && version === this.#settings.versionOf(room)
+    const wantsView = isCurrent && acceptsGzip(request)
     const withView = wantsView && (await firstViewBody(this.#settings.fetch, page))
     const body = withView || (status < 300 ? text : `conflux: ${text}\n`)
     try {
