@@ -18,6 +18,9 @@ import { fail } from '../common/errors.js'
 const HEARTBEAT = 2_000
 const MAX_UNANSWERED = 5
 const RETRIES = { first: 100, longest: 5_000 }
+/** The relay's close code for a connection without heartbeats, and what that means here. */
+const IDLE = 4410
+const WAS_SILENT = 'this process was blocked or unreachable for over 6 s, and reconnects'
 
 export class Announcements {
   #settings
@@ -82,8 +85,10 @@ export class Announcements {
         `${message || 'cannot connect'}. Is it running and up to date, and does its proxy forward ${address.pathname}?`,
       )
     /** @param {CloseEvent} event */
-    socket.onclose = ({ code, reason }) =>
-      this.#lose(reason || `the connection closed with code ${code}`, REFUSALS[code])
+    socket.onclose = ({ code, reason }) => {
+      const why = code === IDLE ? WAS_SILENT : reason
+      this.#lose(why || `the connection closed with code ${code}`, REFUSALS[code])
+    }
     /** @param {MessageEvent} event */
     socket.onmessage = ({ data }) => {
       // The connection has lasted for a heartbeat.
