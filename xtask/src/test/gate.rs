@@ -142,6 +142,7 @@ mod tests {
         ("./inline", "tests/node/entries.test.mjs"),
         ("./slim", "tests/node/entries.test.mjs"),
         ("./conflux_bg.wasm", "tests/node/entries.test.mjs"),
+        ("./conflux_room.wasm", "tests/node/entries.test.mjs"),
         ("./openapi.json", "tests/relay/access.test.mjs"),
         ("./package.json", "tests/node/entries.test.mjs"),
     ];
