@@ -1,7 +1,7 @@
 // A document keeps its large objects and maps as tables, and the app cannot tell.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
-import { types } from 'node:util'
+import { inspect, types } from 'node:util'
 import { createStore } from 'zustand/vanilla'
 import { concurrently, entry, openDocuments } from './documents.mjs'
 import { generator } from './random-edits.mjs'
@@ -199,6 +199,44 @@ describe('large objects and maps', () => {
     assert.equal(dropped.length, OBJECTS.length)
     const ofNode = [bob.node.getState(), bob.node.getProvisionalState()]
     for (const value of [...seen, ...dropped, ...ofNode, store.getState().shapes]) contentsOf(value)
+  })
+
+  it('come back as plain data from a rejected method or undo', async (t) => {
+    let isRefusing = false
+    const methods = { save: () => new Error('no') }
+    const validate = () => !isRefusing
+    const { ann } = await openWith(t, { shapes: recordsOf() }, { methods, validate })
+    ann.update(({ shapes }) => void shapes.k1.x++)
+    await assert.rejects(ann.perform('save', [forVue.useShared(ann, 'shapes').value]))
+    await ann.settled(ann.set('shapes', {}))
+    isRefusing = true
+    await ann.undo()
+    await ann.settled()
+    const [call, undo] = structuredClone(ann.changes)
+    assert.equal(Object.keys(call.args[0]).length, SIZE)
+    assert.ok(JSON.stringify(undo).includes(`k${SIZE - 1}`))
+    assert.equal(structuredClone(ann.status().handedBack[0].args)[0].k1.x, 2)
+  })
+
+  it('lose a key that Vue has set to `undefined`, like a small object', async (t) => {
+    const { ann, bob } = await openWith(t, { shapes: recordsOf() })
+    const [mine, theirs] = [ann, bob].map((page) => forVue.useShared(page, 'shapes').value)
+    mine.k2.x++
+    mine.k1 = undefined
+    await settle(ann, bob)
+    theirs.k2.x++
+    await bob.settled()
+    await settle(ann, bob)
+    for (const shapes of [mine, theirs, ann.get().shapes]) assert.ok(!('k1' in shapes))
+  })
+
+  it('stay as they are in a recipe that only reads, whose drafts a console can print', async (t) => {
+    const { ann } = await openWith(t, { canvas: { zoom: 1, shapes: recordsOf() }, list: [] })
+    ann.update(({ canvas }) => void canvas.shapes.k1.x++)
+    await ann.settled(ann.set('list', [ann.get().canvas]))
+    const before = ann.get()
+    ann.update(({ list }) => assert.match(inspect(list[0].shapes.k5), /x: 5/))
+    assert.equal(ann.get(), before)
   })
 
   it('take no memory for keys that have come and gone', async (t) => {

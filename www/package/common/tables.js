@@ -60,8 +60,10 @@ export const copyWithParts = (value, deleted, written) => {
  * The same for a value of a document. A large result is a table, which `set` does not search for proxies.
  * @type {typeof copyWithParts}
  */
-export const withParts = (value, deleted, written) =>
-  tableFunctions.withRows?.(value, [
-    ...deleted.map((key) => /** @type {[any]} */ ([key])),
-    ...written,
-  ]) ?? copyWithParts(value, deleted, written)
+export const withParts = (value, deleted, written) => {
+  const gone = deleted.map((key) => /** @type {[any]} */ ([key]))
+  // A table cannot have `undefined`.
+  const isDefined = written.every(([, part]) => part !== undefined)
+  const table = isDefined && tableFunctions.withRows?.(value, [...gone, ...written])
+  return table || copyWithParts(value, deleted, written)
+}

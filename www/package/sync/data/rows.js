@@ -52,11 +52,6 @@ export class Rows {
 
   /** @type {(keys: string[], values: unknown[]) => Rows} */
   static from(keys, values) {
-    if (values.includes(undefined))
-      return Rows.from(
-        keys.filter((_, i) => values[i] !== undefined),
-        values.filter((value) => value !== undefined),
-      )
     spend(20 * keys.length)
     const byKey = new Map()
     const chunks = []

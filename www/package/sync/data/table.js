@@ -68,7 +68,7 @@ export const tableOf = (rows, isMap) => {
 
 /**
  * The rows of a table, or of an object or `Map` that nobody mutates. A small value has none, and neither has a
- * `Map` that JSON cannot carry.
+ * value that JSON cannot carry.
  * @type {(value: any) => Rows | undefined}
  */
 export const toRows = (value) => {
@@ -76,13 +76,9 @@ export const toRows = (value) => {
   if (known || (isMap ? value.size : keysOf(value).length) < MIN_ROWS) return known
   /** @type {any[]} */
   const keys = isMap ? [...value.keys()] : keysOf(value)
-  if (isMap && !keys.every(isId)) return undefined
-  const rows = isMap
-    ? Rows.from(keys.map(encodeKey), [...value.values()])
-    : Rows.from(
-        keys,
-        keys.map((key) => value[key]),
-      )
+  const values = isMap ? [...value.values()] : keys.map((key) => value[key])
+  if (values.includes(undefined) || (isMap && !keys.every(isId))) return undefined
+  const rows = Rows.from(isMap ? keys.map(encodeKey) : keys, values)
   twins.set(value, rows)
   return rows
 }

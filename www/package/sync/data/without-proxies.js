@@ -1,6 +1,6 @@
 // Turns what an app passes to a document into plain data, which can be frozen.
-import { isDeeplyFrozen } from '../../common/freeze.js'
-import { isTable } from '../../common/tables.js'
+import { freeze, isDeeplyFrozen } from '../../common/freeze.js'
+import { forApp, isTable } from '../../common/tables.js'
 import { MAX_DEPTH, isContainer, isSameKind, map } from './values.js'
 
 /** @import { largeDifference } from '../../common/difference.js' */
@@ -26,11 +26,11 @@ const isReactive = (value) => {
 }
 
 /**
- * A deep copy without proxies.
+ * A deep copy without proxies or tables.
  * @type {(value: any, above?: unknown[]) => any}
  */
 export const toData = (value, above = []) => {
-  if (value?.[DATA]) return value[DATA]()
+  if (value?.[DATA]) return forApp(freeze(value[DATA]()))
   if (above.includes(value) || above.length > MAX_DEPTH) return value
   /** @param {unknown} part */
   const copy = (part) => toData(part, [...above, value])
@@ -47,7 +47,8 @@ export const toData = (value, above = []) => {
  */
 export const withoutProxies = (value, current, compare, above = []) => {
   if (typeof value !== 'object' || !value || isDeeplyFrozen(value) || isTable(value)) return value
-  if (value[DATA] || value.__v_raw) return toData(value)
+  if (value[DATA]) return value[DATA]()
+  if (value.__v_raw) return toData(value)
   const isCollection = value instanceof Map || value instanceof Set
   if (isCollection && !above.includes(value)) {
     const path = [...above, value]

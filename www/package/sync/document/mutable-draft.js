@@ -15,9 +15,12 @@ import { DATA, withoutProxies } from '../data/without-proxies.js'
 
 /** Through the proxy, these would make a draft of each item that they move. */
 const SHIFTS = ['reverse', 'shift', 'splice', 'unshift']
+/** A console prints the target of a proxy, which for an object has only what was opened. */
+const BEFORE = /* @__PURE__ */ Symbol('before')
 
 export class MutableDraft {
-  /** @type {any} */ #base
+  /** @type {any} */ #given
+  /** @type {any} That value with its tables. */ #base
   /** @type {Run} */ #run
   /** @type {any} A list's copy. For an object, the drafts of its parts and what was written. */
   #parts
@@ -31,13 +34,14 @@ export class MutableDraft {
   /** @type {any} */ proxy
 
   /**
-   * @param {any} base
+   * @param {any} given
    * @param {Run} run
    */
-  constructor(base, run) {
-    this.#base = base
+  constructor(given, run) {
+    const base = (this.#base = originalOf(given))
+    this.#given = given
     this.#run = run
-    this.#parts = Array.isArray(base) ? [...base] : {}
+    this.#parts = Array.isArray(base) ? [...base] : { [BEFORE]: given }
     this.proxy = new Proxy(this.#parts, this)
     run.drafts.set(this.proxy, this)
   }
@@ -104,7 +108,7 @@ export class MutableDraft {
   /** @type {(part: unknown) => unknown} */
   #draftOf(part) {
     if (!isDeeplyFrozen(part)) return part
-    return isContainer(part) ? new MutableDraft(originalOf(part), this.#run).proxy : forApp(part)
+    return isContainer(part) ? new MutableDraft(part, this.#run).proxy : forApp(part)
   }
 
   /** @type {(method: Function, args: unknown[]) => unknown} */
@@ -144,12 +148,11 @@ export class MutableDraft {
    */
   get result() {
     if (this.#result) return this.#result
-    this.#result = this.#base
-    if (!this.#opened && !this.#deleted && !this.#hasShifted) return this.#base
+    this.#result = this.#given
+    if (!this.#opened && !this.#deleted && !this.#hasShifted) return this.#given
     /** @param {unknown} part */
     const dataOf = (part) => this.#run.drafts.get(part)?.result ?? withoutProxies(part)
-    return (this.#result = Array.isArray(this.#base)
-      ? this.#listWith(dataOf)
-      : this.#objectWith(dataOf))
+    const result = Array.isArray(this.#base) ? this.#listWith(dataOf) : this.#objectWith(dataOf)
+    return (this.#result = result === this.#base ? this.#given : result)
   }
 }
