@@ -49,6 +49,7 @@
 //! - [`types`] has the inputs, the outputs, the settings and the status
 //! - `web` executes a host's effects in a browser or in Node.js (only on wasm)
 
+mod any_cluster;
 mod cluster;
 mod commit_mark;
 pub mod core;

@@ -290,6 +290,8 @@ fn channel(options: &SortedMap<String, Value>) -> Result<String, Failure> {
     let (channel, kind) = named_channel(options)?;
     let name = || part(channel, "channel", "a name that is not empty");
     match kind {
+        // A page's room has no other channel.
+        _ if !cfg!(feature = "clusters") => websocket(channel),
         "memory" if *get(channel, "channel") == Value::Nothing => Ok("default".into()),
         "memory" => name(),
         "broadcast" => match (get(channel, "channel"), get(options, "cluster")) {

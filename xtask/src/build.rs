@@ -186,7 +186,7 @@ pub(crate) fn bindgen(module: &Path, name: &str, kind: &str, folder: &Path) -> R
 /// kilobyte of the memory is the end of the stack, where nothing lies: so sums may become offsets.
 fn shrink(module: &Path) -> Result<()> {
     tools::ensure_node()?;
-    let passes = ["--flatten", "--rereloop", "-Oz", "-Oz", "--strip-target-features"];
+    let passes = ["--flatten", "--rereloop", "--gufa", "-Oz", "-Oz", "--strip-target-features"];
     let without = ["inlining-optimizing", "local-cse", "coalesce-locals"]
         .map(|it| format!("--skip-pass={it}"));
     let mut optimize = tools::node_tool("binaryen/bin/wasm-opt", passes);

@@ -2,7 +2,7 @@
 //! like the modules below it, so that the same code runs in tabs, in Node.js, in native tests and
 //! in the simulator.
 //!
-//! How a node comes to be differs between kinds of cluster and is behind [`Cluster`]. Everything
+//! How a node comes to be differs between kinds of cluster and is behind [`AnyCluster`]. Everything
 //! else is here: the queue of work, the nodes, their frames, the phases, closing, and what the user
 //! learns.
 //!
@@ -18,10 +18,8 @@ mod status;
 
 use std::collections::VecDeque;
 
-use super::cluster::{Action, Admission, Cluster, Event};
-use super::elastic::ElasticCluster;
-use super::fixed::FixedCluster;
-use super::room::RoomCluster;
+use super::any_cluster::AnyCluster;
+use super::cluster::{Action, Admission, Event};
 use super::transport::{Message, Transport};
 use super::types::{Effect, Input, Kind, Notice, Output, Phase, Settings, only_in_clusters};
 use crate::broadcast::Broadcasts;
@@ -77,7 +75,7 @@ pub struct Host<S> {
     initial: S,
     /// The seed of the node that was started last. It is raised by one before each start.
     seed: u64,
-    cluster: Box<dyn Cluster>,
+    cluster: AnyCluster,
     nodes: SortedMap<NodeId, HostedNode<S>>,
     /// The node that runs for the user here, if there is one.
     own: Option<NodeId>,
@@ -139,19 +137,7 @@ impl<S: Clone + PartialEq> Host<S> {
     pub fn new(settings: Settings, initial: S, visible: bool, now: Time, seed: u64) -> Self {
         let mut client = Client::new(settings.store, seed.wrapping_add(1));
         client.set_leaving(!visible);
-        let cluster: Box<dyn Cluster> = match &settings.kind {
-            Kind::Fixed { id, plan, replace_after, learners } => {
-                only_in_clusters();
-                let node = (id.clone(), plan.clone(), *replace_after, *learners);
-                Box::new(FixedCluster::new(&settings, node, now, seed.wrapping_add(1)))
-            }
-            Kind::Elastic { max_voters, .. } => {
-                only_in_clusters();
-                let (version, seed) = (settings.store.version, seed.wrapping_add(1));
-                Box::new(ElasticCluster::new(*max_voters, version, visible, now, seed))
-            }
-            Kind::Room { alone, .. } => Box::new(RoomCluster::new(&settings, *alone)),
-        };
+        let cluster = AnyCluster::new(&settings, visible, now, seed.wrapping_add(1));
         Self {
             transport: Transport::new(
                 &settings.cluster,
@@ -536,6 +522,7 @@ impl<S: Clone + PartialEq> Host<S> {
             Action::Send(address, message) => self.post(address, &message),
             Action::Effect(effect) => out.effects.push(effect),
             Action::Ask(effect) => {
+                only_in_clusters();
                 // Answers to what was asked before everything is let go of are not heard any more.
                 self.generation += u32::from(matches!(effect, elastic::Effect::UnlockAll));
                 out.effects.push(Effect::Elastic { generation: self.generation, effect });

@@ -6,7 +6,7 @@ use crate::host::cluster::Event;
 use crate::host::faults::describe;
 use crate::host::room::GUEST;
 use crate::host::transport::{Address, Message};
-use crate::host::types::{Kind, Notice, Output, Phase, Settings};
+use crate::host::types::{Kind, Notice, Output, Phase, Settings, only_in_clusters};
 use crate::mistakes::{Mistake, made};
 use crate::node::{self, Node, Packet};
 use crate::raft::{self, Keeps, NodeId, Raft, Saved, Time};
@@ -247,6 +247,7 @@ impl<S: Clone + PartialEq> Host<S> {
                     }
                 }
                 node::Event::Invalid { from, error } => {
+                    only_in_clusters();
                     let who = self.cluster.label(from);
                     self.transport.invalid(&who, &error.to_string(), &mut out.notices);
                 }
