@@ -1,5 +1,5 @@
 // Bundles the flattened ES modules, so that a page without a bundler needs few requests. Deployed
-// servers list the package's files by name, so the output must not introduce chunks with new names.
+// servers list the package's files by name, so each chunk has a fixed name.
 import { rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -8,7 +8,7 @@ import { build } from 'esbuild'
 /** Has the libraries that are bundled into the package, wherever that is built. */
 export const NODE_MODULES = fileURLToPath(new URL('../node_modules', import.meta.url))
 /** These get all shared code from conflux.js, so that its module state exists once. */
-const ENTRIES = ['browser.js', 'inline.js', 'slim.js', 'offline.js']
+const ENTRIES = ['browser.js', 'inline.js', 'slim.js', 'offline.js', 'sharedtabs.js']
 /** These replace the global functions, also in the core's generated bindings. */
 const TIMERS = 'requestAnimationFrame, setInterval, setTimeout'
 /** What conflux.js exports for them, by source file. */
@@ -17,13 +17,16 @@ const SHARED = {
   './download-core.js': 'downloadCore, downloadRoomCore',
   './shell.js': 'createConflux',
   './platform.js': 'browser',
+  './page.js': 'joinedClusters',
+  './workers.js': 'wrapWorker',
   './args.js': 'decodeArgs, encodeArgs, keepUndefined, withNulls',
   './backoff.js': 'backoff',
   './byte-text.js': 'toBytes, toText',
   './errors.js': 'INTERRUPTIONS, cannotLoad, fail, nameOfCall, report, withApplied',
-  './channel.js': 'drawSecret, joined',
-  './database.js': 'CONFLICT, Database, OVER, databaseNames, within',
-  './file-database.js': 'findFiles, readFile, writeFiles',
+  './channel.js': 'bytes, drawSecret, joined, place, unreachable',
+  './database.js':
+    'CONFLICT, Database, OVER, databaseNames, deleteDatabase, describeError, done, historyName, within',
+  './file-database.js': 'clearFiles, findFiles, readFile, writeFiles',
   './indexeddb.js': 'claim',
   './journal.js': 'lockName',
   './journal-state.js': 'transition',
@@ -32,7 +35,7 @@ const SHARED = {
   './ownership.js': 'authorOf',
   './tails.js':
     'QUEUE_PREFIX, TAIL_PREFIX, keysWith, placeOf, queueName, readAll, readTails, removeTail, writeTail',
-  './web-lock.js': 'tryLock',
+  './web-lock.js': 'requestLock, tryLock',
   './zone-timers.js': TIMERS,
 }
 /** The engine of documents gets these from conflux.js too, so that a page downloads them once. */
@@ -55,9 +58,15 @@ const STANDALONE = [
   'effects.js',
   'methods.js',
   'sharedfirstview.js',
+  'sharedload.js',
   'sharedmigration.js',
   'view.js',
   'yjs.js',
+]
+/** The files that are imported on demand. */
+export const ON_DEMAND = [
+  './offline.js',
+  ...['engine', 'firstview', 'load', 'migration', 'tabs'].map((part) => `./shared${part}.js`),
 ]
 /** Published only as part of a CommonJS bundle. */
 const NODE_ONLY = ['memoryroom.js', 'redis.js']
@@ -120,14 +129,14 @@ export const bundle = async (folder) => {
       ...common,
       entryPoints: ['sharedengine.js'],
       outdir: '.',
-      external: ['./sharedmigration.js'],
+      external: ON_DEMAND,
       plugins: [useShared(['./download-core.js', './zone-timers.js', ...FOR_ENGINE])],
     }),
     build({
       ...common,
       entryPoints: STANDALONE,
       outdir: '.',
-      external: ['./sharedmigration.js', 'yjs', 'y-protocols'],
+      external: [...ON_DEMAND, 'yjs', 'y-protocols'],
     }),
     build({
       ...common,
@@ -142,10 +151,7 @@ export const bundle = async (folder) => {
       outdir: '.',
       external: [
         './inline.js',
-        './offline.js',
-        './sharedengine.js',
-        './sharedfirstview.js',
-        './sharedmigration.js',
+        ...ON_DEMAND,
         './bindings.js',
         'react',
         'solid-js',

@@ -7,6 +7,7 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import { buildSync } from 'esbuild'
+import { ON_DEMAND } from './bundle.mjs'
 
 const FRAMEWORKS = ['react', 'vue', 'svelte', 'solid']
 const NODE_HOOKS =
@@ -28,7 +29,7 @@ const documentPage = (entry) => `export { createShared } from './shared.js'
  */
 const LIMITS = [
   { name: 'the main entry with its .wasm', limit: 244_500, files: (folder) => downloads(folder) },
-  { name: "a room's document in total", limit: 286_500, files: (folder) => roomDownloads(folder) },
+  { name: "a room's document in total", limit: 275_000, files: (folder) => roomDownloads(folder) },
   {
     name: 'the script of a first view, in addition',
     limit: 7_500,
@@ -98,7 +99,7 @@ export const roomDownloads = (folder, contents = "export { createShared } from '
   const { outputFiles } = buildSync({
     stdin: { contents, resolveDir: folder },
     packages: 'external',
-    external: ['./sharedfirstview.js', './sharedmigration.js'],
+    external: ON_DEMAND.filter((name) => !/engine|offline/.test(name)),
     define: { 'process.env.NODE_ENV': '"production"' },
     ...{ bundle: true, minify: true, splitting: true, format: 'esm', outdir: '/', write: false },
   })
@@ -115,7 +116,7 @@ export const bundle = (folder, code) =>
   minified({
     stdin: { contents: code, resolveDir: folder },
     packages: 'external',
-    external: ['./offline.js', './sharedengine.js', './sharedfirstview.js', './sharedmigration.js'],
+    external: ON_DEMAND,
   })
 
 /** @param {Uint8Array} bytes */

@@ -62,12 +62,16 @@ it('entries load only file names that deployed servers know', () => {
   assert.deepEqual(loadedBy(...entries), [...entries, ...released].sort())
 })
 
-it('entries that create nodes share one copy of each module', () => {
-  const bundled = ['conflux', 'browser', 'inline', 'slim', 'offline'].flatMap(
-    (name) => JSON.parse(read(`${name}.js.map`)).sources,
-  )
-  assert.ok(bundled.includes('channels.js'))
+it('entries that create nodes share one copy of each module that has state', () => {
+  const sourcesOf = (name) => JSON.parse(read(`${name}.js.map`)).sources
+  const ofTabs = sourcesOf('sharedtabs')
+  const bundled = ['conflux', 'browser', 'inline', 'slim', 'offline']
+    .flatMap(sourcesOf)
+    .filter((name) => !ofTabs.includes(name))
+  assert.ok(bundled.includes('channels.js') && ofTabs.includes('tabs.js'))
   assert.deepEqual(bundled, [...new Set(bundled)])
+  for (const name of sourceNames.filter((it) => ofTabs.includes(path.basename(it))))
+    assert.doesNotMatch(sourceOf(name), /^(export )?(let |const \w+ = new )/m, name)
 })
 
 /** The folders that each source folder may import, besides itself, `common` and `types`. */

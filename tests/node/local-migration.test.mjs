@@ -2,7 +2,7 @@
 // the room.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { entry } from './documents.mjs'
+import { createShared, entry } from './documents.mjs'
 import { imported as conflux, until } from './support.mjs'
 
 const methods = { add: (text) => text }
@@ -109,6 +109,33 @@ it('a page without `migrate` has no state, and still works after the upgrade', a
   join(t, 'judge', v2('judge'))
   await writer.perform('add', ['b'])
   assert.deepEqual([writer.getState().texts, writer.status().hasState], [['a', 'b'], true])
+})
+
+it('a document whose `migrate` fails has an error, until the room is migrated', async (t) => {
+  const warn = t.mock.method(console, 'warn', () => {})
+  const open = (role, options) => {
+    const page = createShared({
+      conflux,
+      room: t.name,
+      channel: { name: 'memory', role },
+      ...options,
+    })
+    t.after(page.close)
+    return page
+  }
+  const shows = (page, check) =>
+    new Promise((resolve) => page.subscribe(() => check(page.status()) && resolve()))
+  const old = open('judge', { initial: { title: '' } })
+  await old.settled(old.set('title', 'a'))
+  const migrate = () => assert.fail('no titles')
+  const page = open('write', { initial: { name: '' }, version: 2, migrate })
+  await shows(page, ({ error }) => error)
+  assert.equal(page.status().error.code, 'MIGRATION_FAILED')
+  assert.match(warn.mock.calls[0].arguments[0], /no titles/)
+
+  open('judge', { initial: { name: '' }, version: 2, migrate: ({ title }) => ({ name: title }) })
+  await shows(page, ({ hasState, error }) => hasState && !error)
+  assert.equal(page.get().name, 'a')
 })
 
 it('a cluster node has a state once the cluster has formed', async (t) => {

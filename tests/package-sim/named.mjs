@@ -135,7 +135,7 @@ export const NAMED = [
     name: 'channels-of-peers-stay-open',
     seed: 9,
     why: 'a page in the back/forward cache still receives, and is thrown out',
-    file: 'channels.js',
+    file: 'broadcast.js',
     from: `      for (const peer of peers.values()) peer.close()
       peers.clear()
     },
@@ -147,7 +147,7 @@ export const NAMED = [
     name: 'node-sought-at-former-host',
     seed: 57,
     why: 'frames for a node that another page has taken over go to the port of its dead host',
-    file: 'channels.js',
+    file: 'broadcast.js',
     from: '    for (const { ids } of pages) if (!ids.has(from)) ids.delete(id)\n',
     to: '',
   },
@@ -155,7 +155,7 @@ export const NAMED = [
     name: 'frozen-page-gets-all',
     seed: 5,
     why: 'frames gather at the port of a page that stands still',
-    file: 'channels.js',
+    file: 'broadcast.js',
     from: 'if (page.isAsked || !page.ids.has(to)) continue',
     to: 'if (!page.ids.has(to)) continue',
   },

@@ -13,7 +13,7 @@ import { ABSENT_CORE } from './stopped-core.js'
 import { StateLimit } from './state-limit.js'
 import { Tickets } from './tickets.js'
 
-/** @import { browser } from '../browser/platform.js' */
+/** @import { withTabs } from '../entries/sharedtabs.js' */
 /** @import { Tabs } from '../browser/tabs.js' */
 /** @import { Admission, Channel, CreateChannel, Denial, Platform, Report } from '../common/channel.js' */
 /** @import { Runner } from '../common/finishing.js' */
@@ -35,8 +35,8 @@ import { Tickets } from './tickets.js'
 /** @typedef {(typeof EVENTS)[number]} EventName */
 /** @typedef {Set<{ callback: Callback }>} Listeners */
 /**
- * What an entry provides: all of `browser`, or the parts that Node.js or an edge runtime has.
- * @typedef {Platform & Partial<Omit<typeof browser, 'missing'>> & {
+ * What an entry provides: all of a browser, or the parts that Node.js or an edge runtime has.
+ * @typedef {Platform & Partial<Omit<typeof withTabs, 'missing'>> & {
  *   missing(): string | undefined,
  *   memoryRoom?: CreateChannel,
  *   files?(options: PlainOptions, report: Report): Storage,
@@ -115,7 +115,7 @@ export class Context {
    * @type {Pick<Records, 'write' | 'close'> & Partial<RoomCopy> | undefined}
    */
   storage
-  /** @type {ReturnType<typeof browser.watchPage> | undefined} */ page
+  /** @type {ReturnType<typeof withTabs.watchPage> | undefined} */ page
   /** @type {import('../storage/journals/journals.js').Journals | undefined} */ journals
   /**
    * Creates another node with the same options.

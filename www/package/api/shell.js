@@ -15,6 +15,9 @@ import { start } from './startup.js'
 /** @import * as api from '../types/index.js' */
 /** @import { AnyNode, Callback, EventName, Judge, Runtime } from './context.js' */
 
+// For node.cjs, which gets the shell as one file.
+export { CLUSTER_CHANNELS } from '../channels/cluster-channels.js'
+
 /** The largest value of a broadcast, in characters of JSON (src/broadcast.rs). */
 const MAX_BROADCAST = 1024
 const EFFECT = Symbol.for('conflux.effect')

@@ -1,14 +1,12 @@
-// The platform `browser`, for `createConflux`: what nodes need of a browser.
-import { introduce, onAway, onReturn, watchPage } from './page.js'
+// The platform `browser`, for `createConflux`: what nodes need of a browser. sharedtabs.js adds the rest.
+import { onAway, onReturn, watchPage } from './page.js'
 import { RoomCopy } from '../storage/copy.js'
 import { Database } from '../storage/database.js'
 import { Journals } from '../storage/journals/journals.js'
 import { leaveRoom } from '../storage/journals/leave.js'
-import { Tabs } from './tabs.js'
 
 /** @import { JournalHost } from '../api/host.js' */
 /** @import { Medium } from '../storage/journals/journal-set.js' */
-/** @import { Core, Report } from '../types/asks.js' */
 
 /**
  * Returns what an elastic cluster needs and this environment lacks; `undefined` if nothing is
@@ -71,17 +69,10 @@ export const browser = {
   activation,
   // A server may get the files for browsers, if its bundler takes them for a page's.
   isServer: () => typeof document === 'undefined' && typeof indexedDB === 'undefined',
-  introduce,
   watchPage,
   onAway,
   onReturn,
   hidden: () => typeof document !== 'undefined' && document.hidden,
-  /**
-   * @param {ConstructorParameters<typeof Tabs>[0]} options
-   * @param {Core} core
-   * @param {Report} report
-   */
-  tabs: (options, core, report) => new Tabs(options, core, report),
   /**
    * Where a node's pending performs are stored. Workers, insecure pages and those with blocked
    * cookies have only their memory.

@@ -4,22 +4,23 @@
 // The generation grows each time that the page releases everything: results of an earlier
 // generation are ignored.
 import { fail } from '../common/errors.js'
-import { OVER, databaseNames, deleteDatabase, describe, historyName } from '../storage/database.js'
+import {
+  OVER,
+  databaseNames,
+  deleteDatabase,
+  describeError,
+  historyName,
+} from '../storage/database.js'
 import { clearFiles } from '../storage/file-database.js'
 import { Locks } from './locks.js'
 import { NodeStore, isNode, mergeBatches } from '../storage/nodes.js'
 import { MIGRATE_OR_START_OVER, explain } from '../storage/owner.js'
-import { keepData } from './page.js'
+import { joinedClusters } from './page.js'
+import { keepData } from './tab-page.js'
 import { Registry } from '../storage/registry.js'
 
 /** @import { Answers, Asks, Core, Report } from '../types/asks.js' */
 /** @import { App } from '../storage/owner.js' */
-
-/**
- * The clusters of which this page has had a node: they are its own, also after a hot reload with
- * another state.
- */
-const known = new Set()
 
 /**
  * What a user can do about storage that fails, by the name of its error.
@@ -211,7 +212,7 @@ export class Tabs {
       error?.name === 'VersionError' ? 'unreadable' : 'failed',
       generation,
       node,
-      describe(error) + (advice ? `; ${advice}` : ''),
+      describeError(error) + (advice ? `; ${advice}` : ''),
     )
   }
 
@@ -265,7 +266,7 @@ export class Tabs {
           this.#notDestroyed(
             fail(
               'STORAGE_FAILED',
-              `the cluster cannot be deleted from storage (${describe(error)}). The rest is deleted when a page next opens the cluster`,
+              `the cluster cannot be deleted from storage (${describeError(error)}). The rest is deleted when a page next opens the cluster`,
             ),
           )
           throw error
@@ -287,7 +288,10 @@ export class Tabs {
     // It has joined already, and looks whether the cluster is still there.
     if (!this.#app || !cluster || this.#others) return ['registry', cluster]
     const isOver = this.#isOver()
-    const { relation, theirs } = await this.#registry.claim(this.#app, known.has(this.#name))
+    const { relation, theirs } = await this.#registry.claim(
+      this.#app,
+      joinedClusters.has(this.#name),
+    )
     if (relation === 'foreign' && theirs)
       return ['foreign', explain(this.#cluster, this.#app, theirs)]
     const others = this.#joined(isOver)
@@ -317,7 +321,7 @@ export class Tabs {
    * @param {() => boolean} isOver
    */
   #joined(isOver) {
-    known.add(this.#name)
+    joinedClusters.add(this.#name)
     if (isOver()) return undefined
     // The core may have asked a second time before storage had answered the first.
     if (!this.#others) {

@@ -1,6 +1,7 @@
 // Connects nodes through a socket.io server, whose side is socket.io.cjs.
-import { bytes, outage, place, requirePeer } from '../common/channel.js'
+import { bytes, place } from '../common/channel.js'
 import { peerTooOld } from '../common/peers.js'
+import { outage, requirePeer } from './client-library.js'
 
 /** @import { Socket } from 'socket.io-client' */
 /** @import { Channel, Platform, Report } from '../common/channel.js' */

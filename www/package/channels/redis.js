@@ -1,8 +1,9 @@
 // Connects Node.js processes through a Redis server.
 import { backoff } from '../common/backoff.js'
-import { bytes, outage, place, requirePeer } from '../common/channel.js'
+import { bytes, place } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { peerTooOld } from '../common/peers.js'
+import { outage, requirePeer } from './client-library.js'
 
 /** @import { RedisClientType } from 'redis' */
 /** @import { Channel, Platform, Report } from '../common/channel.js' */

@@ -1,5 +1,4 @@
 // What all channels are, and what several of them need.
-import { fail } from './errors.js'
 
 /** @import { Answer } from '../bindings/request-view.js' */
 /** @import { Options, Sealer, Status } from '../types/index.js' */
@@ -135,31 +134,12 @@ export const MAX_HANDSHAKES = 4
  * @property {Record<string, CreateChannel>} [channels] Channels that only this platform has, as
  *   `CHANNELS` has the others.
  * @property {(room: string, meet: (port: MessagePort) => void) => () => void} [introduce] See
- *   page.js.
+ *   tab-page.js.
  * @property {(callback: () => void) => () => void} [onReturn] Calls back when somebody returns to
  *   the page, or the network does.
  * @property {(callback: (isAway: boolean) => void) => () => void} [onAway] See page.js.
  * @property {(channel: BroadcastChannel) => void} [opened] Called with each new BroadcastChannel.
  */
-
-/**
- * Loads an optional npm package that a channel needs; throws `MISSING_PEER` if it is not installed.
- * @param {Platform} platform
- * @param {string} channel
- * @param {string} name
- * @param {string} hint
- */
-export const requirePeer = (platform, channel, name, hint = '') => {
-  try {
-    // Where nothing can be loaded, it is missing, too.
-    return /** @type {NonNullable<Platform['require']>} */ (platform.require)(name)
-  } catch {
-    throw fail(
-      'MISSING_PEER',
-      `the channel \`${channel}\` needs the npm package ${name}: npm install ${name}${hint}`,
-    )
-  }
-}
 
 /**
  * Wraps a channel so that it connects only when `open` is called. Until then it is disconnected and
@@ -221,30 +201,6 @@ export const place = (url) =>
  */
 export const unreachable = (where, why) =>
   `${where} cannot be reached (${why}); the node keeps retrying`
-
-/**
- * Reports once per outage that a server cannot be reached. `ends` marks the end of an outage.
- * @param {Report} report
- * @param {string} code
- * @param {string} where
- */
-export const outage = (report, code, where) => {
-  let reported = false
-  return {
-    /**
-     * @param {any} error
-     * @param {(where: string, why: unknown) => string} words
-     */
-    begins(error, words = unreachable) {
-      if (reported) return
-      reported = true
-      report(code, words(where, error?.code ?? error?.message ?? error))
-    },
-    ends() {
-      reported = false
-    },
-  }
-}
 
 /**
  * Converts what arrived to bytes. Anything else becomes an empty frame, which the core rejects and

@@ -6,11 +6,16 @@ import { browser } from '../browser/platform.js'
 import { takeCore } from '../common/core-response.js'
 import { cannotLoad } from '../common/errors.js'
 
+/** @import { Runtime } from '../api/context.js' */
+
 /** The pause before each retry, in ms. Short, because the app's own code waits too. */
 const PAUSES = [250, 1000]
 
-/** @param {URL} source */
-const loadWithRetries = async (source) => {
+/**
+ * @param {URL} source
+ * @param {Runtime} platform
+ */
+const loadWithRetries = async (source, platform) => {
   /**
    * Why the last attempt failed.
    * @type {Error | undefined}
@@ -45,7 +50,7 @@ const loadWithRetries = async (source) => {
     if (!isLoading) load()
     throw failure
   }
-  return createConflux(core, browser)
+  return createConflux(core, platform)
 }
 
 /** @type {ReturnType<typeof loadWithRetries> | undefined} */
@@ -55,8 +60,9 @@ let downloaded
  * Resolves with `conflux`, which throws if the download has failed.
  * @param {URL} source The caller names the file. Otherwise bundlers would also copy it for `inline`
  *   and `slim`.
+ * @param {Runtime} platform
  */
-export const downloadCore = (source) => (downloaded ??= loadWithRetries(source))
+export const downloadCore = (source, platform) => (downloaded ??= loadWithRetries(source, platform))
 
 /** @param {URL} source */
 const loadRoomCore = async (source) => {

@@ -3,8 +3,8 @@
 import { CoreNode, initSync } from './conflux.js'
 import wasm from './conflux_bg.inline.js'
 import { createConflux } from '../api/shell.js'
-import { browser } from '../browser/platform.js'
 import { cannotLoad } from '../common/errors.js'
+import { withTabs } from './sharedtabs.js'
 
 // Compiles on first use, so that the import succeeds where WebAssembly is unavailable.
 const core = () => {
@@ -16,5 +16,5 @@ const core = () => {
   return CoreNode
 }
 
-export const conflux = createConflux(core, browser)
+export const conflux = createConflux(core, withTabs)
 export default conflux

@@ -4,7 +4,7 @@ const { Files } = require('../storage/files.cjs')
 const { opened } = require('../common/idle.cjs')
 const { memoryRoom } = require('./memoryroom.cjs')
 const { redis } = require('./redis.cjs')
-const { createConflux } = require('./shell.cjs')
+const { CLUSTER_CHANNELS, createConflux } = require('./shell.cjs')
 
 // Test runners that imitate a page leave some of these out.
 const { TextDecoder, TextEncoder } = require('node:util')
@@ -21,7 +21,8 @@ const load = () => {
   try {
     return require('./conflux.cjs')
   } catch (error) {
-    const hint = 'if a bundler has moved the package, mark conflux-wasm as external (in Next.js: use conflux-wasm/backend, because `serverExternalPackages` breaks the hooks; in SvelteKit: `ssr.external`)'
+    const hint =
+      'if a bundler has moved the package, mark conflux-wasm as external (in Next.js: use conflux-wasm/backend, because `serverExternalPackages` breaks the hooks; in SvelteKit: `ssr.external`)'
     const message = `the WebAssembly module cannot be loaded: ${error.message}; ${hint}`
     throw Object.assign(new Error(message, { cause: error }), { code: 'CANNOT_LOAD' })
   }
@@ -30,8 +31,9 @@ const load = () => {
 const conflux = createConflux(() => load().CoreNode, {
   // Turbopack miscompiles the shorthand.
   require: require,
-  channels: { redis },
-  memoryRoom: (options, _platform, _report, _isRoom, core) => memoryRoom(options, load().CoreRoom, core),
+  channels: { ...CLUSTER_CHANNELS, redis },
+  memoryRoom: (options, _platform, _report, _isRoom, core) =>
+    memoryRoom(options, load().CoreRoom, core),
   missing: () => 'a browser, but this is Node.js',
   isServer: () => true,
   opened,

@@ -17,7 +17,8 @@ export const createShared = (options) =>
     loadEngine(document, document.options.conflux, () => {
       const { full, small } = coreUrls(document.options)
       requestCore(small ?? full)
-      // A room's node waits for this, and reports a failure.
+      // The engine waits for these, and reports a failure.
+      if (!small) import('./sharedtabs.js').catch(() => {})
       if (document.options.room) import('../storage/journals/offline.js').catch(() => {})
     }),
   )

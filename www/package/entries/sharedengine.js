@@ -14,7 +14,8 @@ import { downloadCore, downloadRoomCore } from './download-core.js'
  */
 const download = async (options) => {
   const { full, small } = coreUrls(options)
-  return (small && (await downloadRoomCore(small))) ?? downloadCore(full)
+  const forRooms = small && (await downloadRoomCore(small))
+  return forRooms ?? downloadCore(full, (await import('./sharedtabs.js')).withTabs)
 }
 
 /**

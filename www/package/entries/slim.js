@@ -2,8 +2,8 @@
 // platform that compiles modules in advance.
 import init, { CoreNode } from './conflux.js'
 import { createConflux } from '../api/shell.js'
-import { browser } from '../browser/platform.js'
 import { cannotLoad, fail } from '../common/errors.js'
+import { withTabs } from './sharedtabs.js'
 
 let loaded
 
@@ -13,7 +13,8 @@ let loaded
  */
 export const load = async (source) => {
   if (source === undefined || source === null) {
-    const message = 'load() expects the WebAssembly module, its bytes, a Response or its URL, and got nothing'
+    const message =
+      'load() expects the WebAssembly module, its bytes, a Response or its URL, and got nothing'
     throw fail('INVALID_ARGUMENT', message)
   }
   loaded ??= Promise.resolve(source).then((module_or_path) => init({ module_or_path }))
@@ -24,5 +25,5 @@ export const load = async (source) => {
     loaded = undefined
     throw cannotLoad(error)
   }
-  return createConflux(() => CoreNode, browser)
+  return createConflux(() => CoreNode, withTabs)
 }

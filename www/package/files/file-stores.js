@@ -1,13 +1,13 @@
 // The two places where a node keeps files.
 import { fail } from '../common/errors.js'
-import { describe } from '../storage/database.js'
+import { describeError } from '../storage/database.js'
 import { listFiles, readFile, writeFiles } from '../storage/file-database.js'
 
 /** @import { FileInfo, FileStore } from '../storage/file-database.js' */
 
 /** @param {unknown} error */
 const failStorage = (error) => {
-  throw fail('STORAGE_FAILED', `IndexedDB cannot read or write files (${describe(error)})`)
+  throw fail('STORAGE_FAILED', `IndexedDB cannot read or write files (${describeError(error)})`)
 }
 
 /** @type {FileStore} */

@@ -3,7 +3,7 @@
 // The rule: it only grows at its end, in transactions that first read where that is. So any tab may
 // write, and none writes a row twice.
 import { fail } from '../common/errors.js'
-import { Database, describe, historyName } from '../storage/database.js'
+import { Database, describeError, historyName } from '../storage/database.js'
 
 /** @import { TabHost } from '../api/host.js' */
 /** @import { Row, SavedState, Stamp } from './replay.js' */
@@ -62,7 +62,10 @@ export class TabHistory {
           use(about?.incarnation === tabs.incarnation ? about : undefined, results, stores),
       })
     } catch (error) {
-      throw fail('STORAGE_FAILED', `the history cannot be read or written (${describe(error)})`)
+      throw fail(
+        'STORAGE_FAILED',
+        `the history cannot be read or written (${describeError(error)})`,
+      )
     } finally {
       database.end()
     }

@@ -16,7 +16,7 @@ const TRIES = 4
 const RETRIES = { first: 40, factor: 4 }
 
 /** @param {any} error */
-export const describe = (error) => [error?.name, error?.message].filter(Boolean).join(': ')
+export const describeError = (error) => [error?.name, error?.message].filter(Boolean).join(': ')
 
 /**
  * The result of a request.

@@ -227,7 +227,7 @@ export interface SharedStatus {
   readonly denial?: 'login' | 'forbidden' | null
   /** The document has a newer `version`, so this page gets no more changes: ask the user to reload. */
   readonly outdated: boolean
-  /** Why the engine could not load, or its node has stopped. */
+  /** Why the engine could not load, its node has stopped, or `migrate` cannot show an older room. */
   readonly error: ConfluxError | null
 }
 

@@ -4,7 +4,7 @@ import { afterEachInput } from '../../addons/text/field-input.js'
 import { HEAD_START } from '../../common/channel.js'
 import { isDevelopment } from '../../common/development.js'
 import { largeDifference } from '../../common/difference.js'
-import { withApplied } from '../../common/errors.js'
+import { fail, withApplied } from '../../common/errors.js'
 import { freeze } from '../../common/freeze.js'
 import { loginStamp } from '../../common/login.js'
 import { afterOthers } from '../../common/schedule.js'
@@ -24,10 +24,10 @@ import { prefersNode } from '../replica/base.js'
 import { Replica } from '../replica/replica.js'
 import { idPathOf } from '../replica/text-access.js'
 import { DevelopmentChecks } from './development-checks.js'
-import { DocumentLoad } from './document-load.js'
 import { FormSaves } from './form-saves.js'
 import { catchUp } from './late-start.js'
 import { lateValue } from './late-values.js'
+import { SavedData } from './saved-data.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { NodeHost } from '../../api/host.js' */
@@ -130,6 +130,8 @@ export class DocumentConnection {
   #failed = new WeakMap()
   /** @type {(() => void) | undefined} */ #stopCollecting
   /** @type {SharedStatus['error']} */ #error = null
+  /** @type {SharedStatus['error']} It ends when somebody else migrates the room. */
+  #migrationError = null
   #isOutdated = false
   /** The node has dropped a user's data, so it may lack a state although it has had one. */
   #wasEmptied = false
@@ -189,7 +191,7 @@ export class DocumentConnection {
     /** @type {AnyNode} */
     this.node = this.replica.open(conflux, { ...options, ...rules, view: viewOfRoom, undo })
     this.host = /** @type {NodeHost} */ (this.replica.host)
-    this.saved = new DocumentLoad(document, this.replica)
+    this.saved = new SavedData(document, this.replica)
     this.forms = new FormSaves(document, this)
     this.#followStatus()
     this.#collectInputs()
@@ -225,6 +227,15 @@ export class DocumentConnection {
     }
   }
 
+  /** @param {string | null} why Why the page cannot show a room of an older version. */
+  #noteMigration(why) {
+    if (why === null) this.#migrationError = null
+    if (why === null || this.#migrationError) return
+    const message = `this page cannot show the room's older version: ${why}`
+    this.#migrationError = /** @type {SharedStatus['error']} */ (fail('MIGRATION_FAILED', message))
+    this.#warn(message)
+  }
+
   #followStatus() {
     const [document, { node, host, replica }] = [this.#document, this]
     const notify = () => document.notify()
@@ -236,7 +247,8 @@ export class DocumentConnection {
       notify()
     }
     node.ready.catch(stop)
-    node.on('status', ({ phase, reason, hasState }) => {
+    node.on('status', ({ phase, reason, hasState, migrationError }) => {
+      this.#noteMigration(migrationError)
       this.progress = `${phase} ${reason}`
       // The last user's data must not wait for the next comparison.
       if (this.#wasEmptied && !hasState) this.refresh()
@@ -520,7 +532,8 @@ export class DocumentConnection {
     this.refresh()
     await reversing?.catch((error) => {
       if (this.host.isStored(error)) return
-      const edits = this.#failed.get(error)?.edits
+      // An undo has the node's own values, which may have tables.
+      const edits = clone(this.#failed.get(error)?.edits)
       this.#reject({ type: direction, label: UNDO, edits }, error)
     })
   }
@@ -556,7 +569,7 @@ export class DocumentConnection {
         ? { user: null, access: 'denied', denial: host.denial ?? null }
         : { user: userOf(host), access: granted }),
       outdated: this.#isOutdated,
-      error: this.#error,
+      error: this.#error ?? this.#migrationError,
     }
   }
 
@@ -567,7 +580,7 @@ export class DocumentConnection {
     // The node may stay for a while, to finish its pending changes.
     if (this.node.presence.all().some(({ isOwn }) => isOwn)) this.node.presence.set(null)
     await this.replica.close()
-    this.saved.copies.record.close()
+    this.saved.close()
   }
 
   isSameLogin() {
@@ -615,8 +628,7 @@ export class DocumentConnection {
     /** @param {Dropped} entry */
     const withRealIds = (entry) => ({ ...authored.complete(entry), value: entry.value })
     if (dropped || estimated) return { dropped, estimated: estimated?.map(withRealIds) }
-    // An undo has the node's own values, which may have tables.
-    const entries = label === UNDO ? authored.ofUndo(clone(edits)) : authored.ofFailure(edits)
+    const entries = label === UNDO ? authored.ofUndo(edits) : authored.ofFailure(edits)
     if (entries.length === 0) return {}
     return withApplied(error).applied === 'no' ? { dropped: entries } : { unconfirmed: entries }
   }

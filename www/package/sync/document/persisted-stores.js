@@ -1,7 +1,7 @@
 // An attached store may also save itself in the browser's storage, with any library. What it reads
 // from there is no edit:
 // - At its first attachment, it has the data of this device. That is set aside before the document
-//   replaces it, and offered to `onUnshared` (document-load.js).
+//   replaces it, and offered to `onUnshared` (sharedload.js).
 // - From then on, the storage only mirrors the document. Another tab's copy arrives in a `storage`
 //   event, earlier or later than the same change from the document.
 import { listen } from '../../common/listen.js'

@@ -1,4 +1,5 @@
-// Imports the data that a device saved locally before the app began to share it.
+// Imports the data that a device saved locally before the app began to share it. It is a download
+// of its own (saved-data.js).
 //
 // A loaded value is written to its key only if nobody has written that key. What the document still
 // lacks after that stays a copy (saved-copies.js), which records the keys that it has written first
@@ -11,12 +12,11 @@ import { own, pick } from '../data/values.js'
 import { fingerprint } from '../merge/identity.js'
 import { canBeSent, childrenOf, firstParts } from '../replica/large-values.js'
 import { SavedCopies } from '../replica/saved-copies.js'
-import { valuesAside } from './persisted-stores.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
-/** @import { Copy, Stored } from '../replica/device-record.js' */
+/** @import { Copy, DeviceRecord, Stored } from '../replica/device-record.js' */
 /** @import { Replica } from '../replica/replica.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 
@@ -38,13 +38,14 @@ export class DocumentLoad {
   /**
    * @param {SharedDocument} document
    * @param {Replica} replica
+   * @param {DeviceRecord} record
    */
-  constructor(document, replica) {
+  constructor(document, replica, record) {
     this.#document = document
     this.#replica = replica
     this.#node = /** @type {AnyNode} */ (replica.node)
     this.#scope = replica.model.parts[0].scope
-    this.copies = new SavedCopies(replica, ['doc'], this.#partOf)
+    this.copies = new SavedCopies(replica, record, ['doc'], this.#partOf)
     this.#reviews = this.#reviewEarlier().catch(() => {})
   }
 
@@ -98,18 +99,15 @@ export class DocumentLoad {
     return this.copies.mine.length === 0
   }
 
-  /** Takes over the values that attached stores had saved on this device. */
-  async offerAttached() {
-    const { attachments, options } = this.#document
-    for (const [name, { keys }] of attachments) {
-      const [values, remove] = valuesAside(options, name, keys)
-      if (Object.keys(values).length === 0) continue
-      // The copy must belong to the user who is offered it.
-      await this.#node.ready
-      const json = toShared({ [name]: values }, this.#scope)
-      await this.#keep(json, true)
-      if (await this.copies.record.update((stored) => stored)?.then(() => true)) remove()
-    }
+  /**
+   * Offers the values of an attached store to `onUnshared`. Resolves with whether they are stored.
+   * @param {Slices} values
+   */
+  async offer(values) {
+    // The copy must belong to the user who is offered it.
+    await this.#node.ready
+    await this.#keep(toShared(values, this.#scope), true)
+    return this.copies.record.update((stored) => stored)?.then(() => true)
   }
 
   /**

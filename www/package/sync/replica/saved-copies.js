@@ -12,7 +12,6 @@ import { readParts, writeParts } from '../data/parts.js'
 import { isEqual, scopeAt, toStorable } from '../data/scope.js'
 import { clone, getIn, map, own, pick, setIn } from '../data/values.js'
 import { UNKNOWN_DEFAULTS, union } from '../merge/union.js'
-import { DeviceRecord } from './device-record.js'
 import { bySendingOrder, sendInParts } from './large-values.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
@@ -20,7 +19,7 @@ import { bySendingOrder, sendInParts } from './large-values.js'
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Slices } from '../data/values.js' */
-/** @import { Copy } from './device-record.js' */
+/** @import { Copy, DeviceRecord } from './device-record.js' */
 /** @import { Replica } from './replica.js' */
 
 /** @param {Unshared<Slices>} unshared */
@@ -38,16 +37,17 @@ export class SavedCopies {
 
   /**
    * @param {Replica} replica
+   * @param {DeviceRecord} record
    * @param {string[]} root Where a stored copy has its values.
    * @param {(name: string) => Part | undefined} partOf Nothing for a path that only an older version
    *   of the app has synced.
    */
-  constructor(replica, root, partOf) {
+  constructor(replica, record, root, partOf) {
     this.#replica = replica
     this.#node = /** @type {AnyNode} */ (replica.node)
     this.#root = root
     this.#partOf = partOf
-    this.record = new DeviceRecord(this.#node, replica.model)
+    this.record = record
   }
 
   get mine() {

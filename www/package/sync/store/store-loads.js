@@ -8,12 +8,14 @@
 import { isEqual, toStorable } from '../data/scope.js'
 import { META, getIn } from '../data/values.js'
 import { isOrigin } from '../merge/merge-state.js'
+import { DeviceRecord } from '../replica/device-record.js'
 import { SavedCopies } from '../replica/saved-copies.js'
 
+/** @import { AnyNode } from '../../api/context.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { StoreOptions } from '../node/node-options.js' */
-/** @import { Copy, DeviceRecord, Stored } from '../replica/device-record.js' */
+/** @import { Copy, Stored } from '../replica/device-record.js' */
 /** @import { Replica } from '../replica/replica.js' */
 /**
  * @typedef {'initial' | 'preload' | 'hydration' | 'load'} Source Where loaded data came from. Each
@@ -71,7 +73,9 @@ export class StoreLoads {
   /** @param {StoreOptions['onUnshared']} tell */
   open(tell) {
     const partOf = (/** @type {string} */ name) => this.#partsOf({ [name]: true })[0]
-    const { record } = (this.copies = new SavedCopies(this.#replica, [], partOf))
+    const { node, model } = this.#replica
+    const record = new DeviceRecord(/** @type {AnyNode} */ (node), model)
+    this.copies = new SavedCopies(this.#replica, record, [], partOf)
     this.#tell = tell
     record.reading?.then(() => {
       this.#earlier = [...record.stored.loads]
