@@ -8,7 +8,8 @@ const browser = await launch()
 after(() => browser.close())
 
 const BETWEEN_TABS = {
-  before: "openBoard = () => (window.board = createShared({ name: 'local', initial: {} }))",
+  before: `reportError = ({ code }) => logged.push(code)
+    openBoard = () => (window.board = createShared({ name: 'local', initial: {} }))`,
 }
 
 const partsOf = (site) => site.requests.flatMap((url) => /shared(tabs|load)/.exec(url)?.[1] ?? [])
@@ -51,7 +52,9 @@ it('tabs request their code together with the engine', async (t) => {
   const site = await startSite(t, browser)
   const loadEngine = site.hold('script')
   const page = await site.visit('{}', BETWEEN_TABS)
-  await eventually(() => partsOf(site).includes('tabs'))
+  await eventually(page, () =>
+    performance.getEntriesByType('resource').some(({ name }) => name.includes('sharedtabs')),
+  )
   loadEngine()
   await page.evaluate('board.ready()')
   assert.deepEqual(partsOf(site), ['tabs'])
@@ -62,4 +65,5 @@ it('tabs report that their code is missing', async (t) => {
   await site.context.route('**/sharedtabs.js', (route) => route.abort())
   const page = await site.visit('{}', BETWEEN_TABS)
   await eventually(page, "board.status().error?.code === 'CANNOT_LOAD'")
+  assert.deepEqual(await page.evaluate('logged'), ['CANNOT_LOAD'])
 })

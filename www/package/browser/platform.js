@@ -87,7 +87,7 @@ export const browser = {
    * @type {(host: JournalHost, predecessors?: Promise<unknown>) => Journals | undefined}
    */
   journals(host, predecessors) {
-    const medium = browser.mediumOf(host)
+    const medium = this.mediumOf(host)
     const isNeeded = medium !== 'memory' || (host.isRoom && typeof document !== 'undefined')
     return isNeeded ? new Journals(host, medium, predecessors) : undefined
   },
