@@ -141,7 +141,7 @@ const size = (find) =>
  */
 const visits = (find) =>
   table(
-    ['Scenario', 'Without a first view', 'With a first view', HOCUSPOCUS],
+    ['Scenario', 'By default', 'With `firstView: true`', HOCUSPOCUS],
     [
       'First visit: download that the content needs',
       'First visit: time until the content is painted',
