@@ -45,8 +45,7 @@ pub struct Config {
     /// noticed as soon as ever.
     pub idle_interval: Time,
     /// How long a follower that waits for nothing may go without hearing of a new commit index, in
-    /// ms, while proposals follow each other. The next entries mostly bring it within this time, which
-    /// saves a message.
+    /// ms. The next entries mostly bring it within this time, which saves a message.
     pub commit_delay: Time,
     /// A leader sends at once to as many voters as a commit needs, and to whoever waits. All the others are
     /// sent what came meanwhile together, and then nothing for so many ms for each of them.

@@ -49,7 +49,6 @@ fn hash_leader(leader: &Leader, now: Time, age: impl Fn(Time) -> Time, hasher: &
     let Shared { last, commit, next, due } = leader.shared;
     let wait = |until: Time| until.saturating_sub(now);
     (last, commit, wait(next), due.map(wait)).hash(hasher);
-    (wait(leader.busy_until), leader.commit_delay).hash(hasher);
     for read in reads {
         (read.id, read.index, read.round).hash(hasher);
     }

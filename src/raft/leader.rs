@@ -41,8 +41,6 @@ impl Raft {
             uncommitted_bytes,
             lacks_one: 0,
             commit_told: 0,
-            busy_until: 0,
-            commit_delay: 0,
             shared: Shared { last: next, commit: self.commit, next: self.now, due: None },
             offered: None,
         });
@@ -198,10 +196,6 @@ impl Raft {
             return Err(Refused::Busy);
         }
         let first = self.log.last().index + 1;
-        if let Role::Leader(leader) = &mut self.role {
-            let is_busy = self.commit + 1 < first || self.now < leader.busy_until;
-            leader.commit_delay = if is_busy { self.config.commit_delay } else { 0 };
-        }
         for payload in payloads {
             self.append(payload);
         }
@@ -402,7 +396,6 @@ impl Raft {
         let bytes: usize = newly.map(|entry| entry.payload.size()).sum();
         if let Role::Leader(leader) = &mut self.role {
             leader.uncommitted_bytes -= bytes;
-            leader.busy_until = self.now + 2 * self.config.commit_delay;
         }
         self.set_commit(index);
         self.release_reads();

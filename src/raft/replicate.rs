@@ -138,8 +138,7 @@ impl Raft {
                 }
                 let Some(sent) = self.peer(id).map(|(peer, _)| peer.next - 1) else { return };
                 let commit = self.committed_with(id, sent).min(sent);
-                let Role::Leader(leader) = &self.role else { return };
-                let delay = leader.commit_delay;
+                let delay = self.config.commit_delay;
                 let Some((peer, _)) = self.peer(id) else { return };
                 let lacks_commit = peer.commit_sent < commit;
                 peer.commit_due = lacks_commit.then(|| peer.commit_due.unwrap_or(now + delay));

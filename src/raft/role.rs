@@ -9,7 +9,6 @@ use crate::sorted::{SortedMap, SortedSet};
 
 /// A node's role, with the state that only this role has.
 #[derive(Clone, Debug)]
-#[allow(clippy::large_enum_variant, reason = "a node has one role, so a box would save nothing")]
 pub(super) enum Role {
     Follower,
     PreCandidate(Votes),
@@ -80,11 +79,6 @@ pub(super) struct Leader {
     /// The newest index that a follower may know to be committed. It can be ahead of this leader's
     /// own commit index, because a follower learns of its own write first.
     pub(super) commit_told: Index,
-    /// A proposal before this time counts as caused by the last commit.
-    pub(super) busy_until: Time,
-    /// [`super::Config::commit_delay`] if the last proposal came while the leader was busy. Otherwise
-    /// it is 0: no entries are expected that would bring the commit index along.
-    pub(super) commit_delay: Time,
     pub(super) shared: Shared,
     /// See [`super::Input::Offer`].
     pub(super) offered: Option<Snapshot>,

@@ -546,10 +546,4 @@ fn only_who_waits_is_told_of_a_commit_at_once() {
     let output = propose(&mut leader, now + 3, "z");
     assert!(matches!(to(&output, 2)[..], [Body::Append { commit: 3, .. }]));
     assert_eq!(notices(&leader.handle(now + 4, Input::Tick), 2), 0);
-    // After a pause, no next entries are expected, so the notice leaves at once.
-    for peer in [2, 3] {
-        let _ = receive(&mut leader, now + 4, peer, term, accepted(4));
-    }
-    let _ = leader.handle(now + 6, Input::Tick);
-    assert_eq!(notices(&propose(&mut leader, now + 16, "alone"), 2), 1);
 }
