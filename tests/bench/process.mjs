@@ -14,10 +14,7 @@ export const compares =
 
 export const OWN = 'conflux-wasm'
 export const OLD = 'conflux 1.1.8'
-const packages = {
-  [OWN]: imported,
-  [OLD]: createRequire(`${process.env.CONFLUX_COMPETITORS}/`)('conflux'),
-}
+const packages = { [OWN]: imported, [OLD]: createRequire(`${process.env.CONFLUX_COMPETITORS}/`)('conflux') }
 
 const leads = (node) => (node.status ? node.status().role === 'leader' : node._gaggle.isLeader())
 const turn = () => new Promise((resolve) => setTimeout(resolve, 1))
@@ -48,11 +45,7 @@ const start = async (who, size) => {
   for (const node of nodes) node.subscribe(() => waits.get(node)?.())
   while (!nodes.some(leads)) await turn()
   const leader = nodes.find(leads)
-  return {
-    leader,
-    follower: nodes.find((node) => node !== leader),
-    close: () => Promise.all(nodes.map((node) => node.close())),
-  }
+  return { leader, follower: nodes.find((node) => node !== leader), close: () => Promise.all(nodes.map((node) => node.close())) }
 }
 
 /** How long performs may take, in ms. The old package loses some when it elects a leader, as it does on a busy machine. */
@@ -62,20 +55,13 @@ const PATIENCE = 30_000
 const burst = async (node, count, patience = PATIENCE) => {
   const goal = node.getState() + count
   const begin = performance.now()
-  const reached = new Promise((resolve) =>
-    waits.set(node, () => node.getState() >= goal && resolve(performance.now() - begin)),
-  )
+  const reached = new Promise((resolve) => waits.set(node, () => node.getState() >= goal && resolve(performance.now() - begin)))
   const performs = Array.from({ length: count }, () => node.perform('add', [1]))
   let timer
   const lost = new Promise((_, reject) => {
-    timer = setTimeout(
-      () => reject(new Error(`${count} performs did not end within ${patience / 1000} s`)),
-      patience,
-    )
+    timer = setTimeout(() => reject(new Error(`${count} performs did not end within ${patience / 1000} s`)), patience)
   })
-  const [took] = await Promise.race([Promise.all([reached, ...performs]), lost]).finally(() =>
-    clearTimeout(timer),
-  )
+  const [took] = await Promise.race([Promise.all([reached, ...performs]), lost]).finally(() => clearTimeout(timer))
   return took
 }
 
@@ -89,8 +75,7 @@ const latencies = async (node, count, warmUp) => {
 
 /** Latency and throughput of a new cluster. */
 const measure = async ({ results, quick }, who, cluster, size) => {
-  const add = (what, unit, samples) =>
-    results.add(`${size} nodes, ${what}`, who, unit, samples, OLD)
+  const add = (what, unit, samples) => results.add(`${size} nodes, ${what}`, who, unit, samples, OLD)
   const [count, warmUp] = who === OWN ? [400, 200] : [quick ? 8 : 15, 2]
   for (const role of ['leader', 'follower']) {
     add(`${role}, 1 in flight`, 'ms', await latencies(cluster[role], count, warmUp))
@@ -99,35 +84,20 @@ const measure = async ({ results, quick }, who, cluster, size) => {
   const warmUps = who === OWN ? 10 : 1
   const times = []
   for (let i = 0; i < warmUps + 3; i++) times.push(await burst(cluster.leader, 2_000))
-  add(
-    '2,000 in flight',
-    'actions/s',
-    times.slice(warmUps).map((took) => 2_000_000 / took),
-  )
+  add('2,000 in flight', 'actions/s', times.slice(warmUps).map((took) => 2_000_000 / took))
 }
 
 /** Latency and throughput when the log has had so many actions. */
 const history = async ({ results, quick }, who, cluster) => {
   const goals = who === OWN && !quick ? [1_000, 10_000, 100_000] : [1_000, 10_000]
   for (const goal of goals) {
-    while (cluster.leader.getState() < goal)
-      await burst(cluster.leader, Math.min(500, goal - cluster.leader.getState()))
+    while (cluster.leader.getState() < goal) await burst(cluster.leader, Math.min(500, goal - cluster.leader.getState()))
     const add = (what, unit, samples) =>
-      results.add(
-        `3 nodes, ${what}`,
-        `${who} after ${goal.toLocaleString('en')} actions`,
-        unit,
-        samples,
-        `${who} after 1,000 actions`,
-      )
+      results.add(`3 nodes, ${what}`, `${who} after ${goal.toLocaleString('en')} actions`, unit, samples, `${who} after 1,000 actions`)
     add('1 in flight', 'ms', await latencies(cluster.leader, who === OWN ? 300 : 5, 1))
     const times = []
     for (let i = 0; i < 3; i++) times.push(await burst(cluster.leader, 500))
-    add(
-      '500 in flight',
-      'actions/s',
-      times.map((took) => 500_000 / took),
-    )
+    add('500 in flight', 'actions/s', times.map((took) => 500_000 / took))
   }
 }
 
@@ -142,9 +112,7 @@ const oldFlood = async () => {
   const thread = new Worker(new URL(import.meta.url))
   await once(thread, 'message')
   const timer = setTimeout(() => thread.terminate(), FLOOD_PATIENCE)
-  const took = await new Promise((resolve) =>
-    thread.once('message', resolve).once('exit', () => resolve()),
-  )
+  const took = await new Promise((resolve) => thread.once('message', resolve).once('exit', () => resolve()))
   clearTimeout(timer)
   await thread.terminate()
   return took
@@ -160,8 +128,7 @@ if (!isMainThread) {
 
 /** Throughput with very many actions in flight. The old package is measured once, and after the own one. */
 const flood = async ({ results }, _, { leader }) => {
-  const add = (who, took, unit) =>
-    results.add('3 nodes, 20,000 in flight', who, unit, (FLOOD * 1000) / took, OLD)
+  const add = (who, took, unit) => results.add('3 nodes, 20,000 in flight', who, unit, (FLOOD * 1000) / took, OLD)
   // The first burst is the warm-up.
   await burst(leader, FLOOD)
   for (let i = 0; i < 3; i++) add(OWN, await burst(leader, FLOOD), 'actions/s')
@@ -175,9 +142,7 @@ const flood = async ({ results }, _, { leader }) => {
  */
 export const firstBurst = async (who, env) => {
   const child = fork(fileURLToPath(import.meta.url), [FIRST_BURST, who], { silent: true, env })
-  const took = await new Promise((resolve) =>
-    child.once('message', resolve).once('exit', () => resolve()),
-  )
+  const took = await new Promise((resolve) => child.once('message', resolve).once('exit', () => resolve()))
   child.kill()
   return took && 2_000_000 / took
 }

@@ -12,19 +12,8 @@ const { CLUSTER_CHANNELS } = await import(new URL('cluster-channels.js', address
 const CHANNELS = { ...(await import(address)).CHANNELS, ...CLUSTER_CHANNELS }
 const { redis } = await import(new URL('redis.js', address))
 
-const names = [
-  'setTimeout',
-  'clearTimeout',
-  'setImmediate',
-  'BroadcastChannel',
-  'MessageChannel',
-  'WebSocket',
-  'location',
-  'io',
-]
-const real = Object.fromEntries(
-  names.filter((name) => name in globalThis).map((name) => [name, globalThis[name]]),
-)
+const names = ['setTimeout', 'clearTimeout', 'setImmediate', 'BroadcastChannel', 'MessageChannel', 'WebSocket', 'location', 'io']
+const real = Object.fromEntries(names.filter((name) => name in globalThis).map((name) => [name, globalThis[name]]))
 const { random } = Math
 afterEach(() => {
   Math.random = random
@@ -41,44 +30,23 @@ const frame = (...numbers) => Uint8Array.from(numbers)
 /** Connects a channel, and keeps what arrives and how often it says that `connected` may have changed. */
 const connect = (channel, id, room = 'room') => {
   const own = { channel, received: [], changes: 0 }
-  channel.connect(
-    id,
-    (data) => own.received.push([...data]),
-    () => own.changes++,
-    room,
-  )
+  channel.connect(id, (data) => own.received.push([...data]), () => own.changes++, room)
   return own
 }
 
 /** Keeps what a channel reports, and with what it ends the node. */
 const reporter = () => {
   const [reports, ends] = [[], []]
-  return {
-    reports,
-    ends,
-    report: (code, message, isEnd) => (isEnd ? ends : reports).push([code, message]),
-  }
+  return { reports, ends, report: (code, message, isEnd) => (isEnd ? ends : reports).push([code, message]) }
 }
 
 describe('frames', () => {
   it('may be of another realm, as in test runners that imitate a page', () => {
     let arrive
     const got = []
-    const own = {
-      connect: (id, receive) => (arrive = receive),
-      disconnect() {},
-      send() {},
-      broadcast() {},
-    }
-    CHANNELS.custom(own, {}, () => {}).connect('a', (frame) =>
-      got.push([frame instanceof Uint8Array, ...frame]),
-    )
-    for (const code of [
-      'new Uint8Array([1, 2])',
-      'new Uint8Array([0, 1, 2]).subarray(1)',
-      'new Uint8Array([1, 2]).buffer',
-    ])
-      arrive(vm.runInNewContext(code))
+    const own = { connect: (id, receive) => (arrive = receive), disconnect() {}, send() {}, broadcast() {} }
+    CHANNELS.custom(own, {}, () => {}).connect('a', (frame) => got.push([frame instanceof Uint8Array, ...frame]))
+    for (const code of ['new Uint8Array([1, 2])', 'new Uint8Array([0, 1, 2]).subarray(1)', 'new Uint8Array([1, 2]).buffer']) arrive(vm.runInNewContext(code))
     arrive('1,2')
     assert.deepEqual(got, [[true, 1, 2], [true, 1, 2], [true, 1, 2], [true]])
   })
@@ -97,10 +65,7 @@ describe('memory', () => {
     await turn()
     b.channel.broadcast(frame(4))
     await turn()
-    assert.deepEqual(
-      [a, b, c, elsewhere].map(({ received }) => received),
-      [[[4]], [[1], [2]], [[2], [4]], []],
-    )
+    assert.deepEqual([a, b, c, elsewhere].map(({ received }) => received), [[[4]], [[1], [2]], [[2], [4]], []])
     for (const { channel } of [a, b, c, elsewhere]) channel.disconnect()
   })
 
@@ -114,10 +79,7 @@ describe('memory', () => {
     a.channel.broadcast(frame(2))
     c.channel.broadcast(frame(3))
     await turn()
-    assert.deepEqual(
-      [a, b, c].map(({ received }) => received),
-      [[[3]], [], [[2]]],
-    )
+    assert.deepEqual([a, b, c].map(({ received }) => received), [[[3]], [], [[2]]])
     for (const { channel } of [a, c]) channel.disconnect()
     const [d, e] = ['d', 'e'].map((id) => join(id, 'left'))
     d.channel.broadcast(frame(4))
@@ -162,8 +124,7 @@ describe('broadcast', () => {
       }
 
       postMessage(data) {
-        for (const other of [...open])
-          if (other !== this && other.name === this.name) other.onmessage?.({ data })
+        for (const other of [...open]) if (other !== this && other.name === this.name) other.onmessage?.({ data })
       }
 
       close() {
@@ -181,10 +142,7 @@ describe('broadcast', () => {
     const elsewhere = connect(CHANNELS.broadcast(), 'b', 'other')
     a.channel.send('b', frame(1))
     a.channel.broadcast(frame(2))
-    assert.deepEqual(
-      [a, b, c, elsewhere].map(({ received }) => received),
-      [[], [[1], [2]], [[2]], []],
-    )
+    assert.deepEqual([a, b, c, elsewhere].map(({ received }) => received), [[], [[1], [2]], [[2]], []])
     for (const { channel } of [a, b, c, elsewhere]) channel.disconnect()
     assert.deepEqual(names(), [])
   })
@@ -198,13 +156,7 @@ describe('broadcast', () => {
     // The tab had sent to the node before it took it over: it must not keep a channel for that.
     a.channel.send('x', frame(2))
     a.channel.listen('x')
-    assert.deepEqual(names(), [
-      'conflux:room',
-      'conflux:room',
-      'conflux:room:b',
-      'conflux:room:x',
-      'conflux:room:x',
-    ])
+    assert.deepEqual(names(), ['conflux:room', 'conflux:room', 'conflux:room:b', 'conflux:room:x', 'conflux:room:x'])
     b.channel.send('x', frame(3))
     assert.deepEqual(a.received, [[3]])
     a.channel.unlisten('x')
@@ -278,8 +230,7 @@ describe('broadcast', () => {
     hub()
     const a = connect(CHANNELS.broadcast(), 'a')
     const other = new BroadcastChannel('conflux:room:a')
-    for (const data of ['text', { a: 1 }, null, 9, frame(1, 2).buffer, frame(3)])
-      other.postMessage(data)
+    for (const data of ['text', { a: 1 }, null, 9, frame(1, 2).buffer, frame(3)]) other.postMessage(data)
     assert.deepEqual(a.received, [[], [], [], [], [1, 2], [3]])
     a.channel.disconnect()
   })
@@ -356,8 +307,7 @@ describe('broadcast', () => {
       for (const channel of page.channels) channel.onmessage = null
     }
     /** How many frames have come to each page by its ports. */
-    const byPort = (...pages) =>
-      pages.map(({ ports }) => ports.reduce((sum, { frames }) => sum + frames, 0))
+    const byPort = (...pages) => pages.map(({ ports }) => ports.reduce((sum, { frames }) => sum + frames, 0))
     const received = (...pages) => pages.map((page) => page.received.splice(0).flat())
     const leave = (...pages) => pages.forEach(({ channel }) => channel.disconnect())
 
@@ -373,11 +323,7 @@ describe('broadcast', () => {
       assert.equal(names().length, 6, 'no BroadcastChannel was opened for sending')
       b.channel.unlisten('b')
       a.channel.send('b', frame(5))
-      assert.deepEqual(
-        byPort(b),
-        [1],
-        'a page gets nothing for a node for which it no longer listens',
-      )
+      assert.deepEqual(byPort(b), [1], 'a page gets nothing for a node for which it no longer listens')
       leave(a, b, c)
       assert.deepEqual(names(), [])
     })
@@ -415,23 +361,14 @@ describe('broadcast', () => {
       const later = open('later')
       a.channel.send('x', frame(1))
       later.channel.send('x', frame(2))
-      assert.deepEqual(received(first, second), [
-        [1, 2],
-        [1, 2],
-      ])
+      assert.deepEqual(received(first, second), [[1, 2], [1, 2]])
       first.channel.unlisten('x')
       first.channel.listen('y')
       second.channel.unlisten('x')
       second.channel.listen('x')
       a.channel.send('x', frame(3))
       a.channel.send('y', frame(4))
-      assert.deepEqual(
-        [received(first, second), byPort(first, second)],
-        [
-          [[4], [3]],
-          [1, 1],
-        ],
-      )
+      assert.deepEqual([received(first, second), byPort(first, second)], [[[4], [3]], [1, 1]])
       leave(a, first, second, later)
     })
 
@@ -482,13 +419,7 @@ describe('broadcast', () => {
       assert.equal(present.size, 2)
       a.channel.send('b', frame(2))
       b.channel.send('a', frame(3))
-      assert.deepEqual(
-        [received(a, b), byPort(a, b)],
-        [
-          [[1, 3], [2]],
-          [1, 1],
-        ],
-      )
+      assert.deepEqual([received(a, b), byPort(a, b)], [[[1, 3], [2]], [1, 1]])
       leave(a, b)
       assert.equal(present.size, 0)
     })
@@ -496,10 +427,7 @@ describe('broadcast', () => {
 
   it('throws where there is none', () => {
     globalThis.BroadcastChannel = undefined
-    assert.throws(() => connect(CHANNELS.broadcast(), 'a'), {
-      code: 'UNSUPPORTED',
-      message: /needs BroadcastChannel/,
-    })
+    assert.throws(() => connect(CHANNELS.broadcast(), 'a'), { code: 'UNSUPPORTED', message: /needs BroadcastChannel/ })
   })
 })
 
@@ -512,13 +440,10 @@ class Emitter {
   }
 
   once(name, listener) {
-    const entry = [
-      name,
-      (...args) => {
-        this.listeners.splice(this.listeners.indexOf(entry), 1)
-        listener(...args)
-      },
-    ]
+    const entry = [name, (...args) => {
+      this.listeners.splice(this.listeners.indexOf(entry), 1)
+      listener(...args)
+    }]
     this.listeners.push(entry)
   }
 
@@ -585,11 +510,7 @@ describe('redis', () => {
     const clients = []
     const createClient = (options) => clients[clients.push(new Client(options)) - 1]
     const { reports, report } = reporter()
-    const channel = redis(
-      { connectionString },
-      { require: (name) => name === 'redis' && { createClient, RESP_TYPES: {} } },
-      report,
-    )
+    const channel = redis({ connectionString }, { require: (name) => name === 'redis' && { createClient, RESP_TYPES: {} } }, report)
     const own = connect(channel, 'me')
     started.push(channel)
     const [publisher, subscriber] = clients
@@ -600,11 +521,7 @@ describe('redis', () => {
     const { clients } = start('redis://somewhere:1')
     assert.equal(clients.length, 2)
     for (const { options, isConnecting } of clients) {
-      const {
-        url,
-        disableOfflineQueue,
-        socket: { reconnectStrategy },
-      } = options
+      const { url, disableOfflineQueue, socket: { reconnectStrategy } } = options
       assert.ok(isConnecting)
       assert.deepEqual([url, disableOfflineQueue], ['redis://somewhere:1', true])
       assert.deepEqual([0, 1, 3, 20].map(reconnectStrategy), [20, 40, 160, 1000])
@@ -654,15 +571,9 @@ describe('redis', () => {
     subscriber.ready()
     await turn()
     assert.deepEqual([channel.connected, reports.length, timers.length], [false, 1, 1])
-    assert.match(
-      reports[0][1],
-      /^the Redis server at redis:\/\/host refuses a command that this node needs \(NOPERM\)/,
-    )
+    assert.match(reports[0][1], /^the Redis server at redis:\/\/host refuses a command that this node needs \(NOPERM\)/)
     for (let i = 0; i < 7; i++) await timers.at(-1)[0]()
-    assert.deepEqual(
-      timers.map(([, ms]) => ms / 1000),
-      [1, 2, 4, 8, 16, 32, 60, 60],
-    )
+    assert.deepEqual(timers.map(([, ms]) => ms / 1000), [1, 2, 4, 8, 16, 32, 60, 60])
     subscriber.refusal = undefined
     await timers.at(-1)[0]()
     assert.deepEqual([channel.connected, reports.length], [true, 1])
@@ -688,17 +599,11 @@ describe('redis', () => {
     publisher.ready()
     channel.send('b', frame(2))
     channel.broadcast(frame(3))
-    assert.deepEqual(publisher.published, [
-      ['conflux:room:b', [2]],
-      ['conflux:room', [3]],
-    ])
+    assert.deepEqual(publisher.published, [['conflux:room:b', [2]], ['conflux:room', [3]]])
     assert.equal(publisher.subscribed.length, 0)
     subscriber.ready()
     await turn()
-    assert.deepEqual(
-      subscriber.subscribed.map(([name, , isBinary]) => [name, isBinary]),
-      [[['conflux:room', 'conflux:room:me', 'conflux:room:'], true]],
-    )
+    assert.deepEqual(subscriber.subscribed.map(([name, , isBinary]) => [name, isBinary]), [[['conflux:room', 'conflux:room:me', 'conflux:room:'], true]])
     for (const [, receive] of subscriber.subscribed) receive(Buffer.from([4]))
     assert.deepEqual(own.received, [[4]])
     // The client itself subscribes again after a lost connection.
@@ -715,10 +620,7 @@ describe('redis', () => {
     assert.equal(reports.length, 1)
     const [[code, message]] = reports
     assert.equal(code, 'REDIS')
-    assert.equal(
-      message,
-      'the Redis server at redis://localhost:6379 cannot be reached (ECONNREFUSED); the node keeps retrying',
-    )
+    assert.equal(message, 'the Redis server at redis://localhost:6379 cannot be reached (ECONNREFUSED); the node keeps retrying')
     publisher.ready()
     subscriber.fall(new Error('the outage goes on'))
     assert.equal(reports.length, 1)
@@ -778,27 +680,15 @@ describe('socket.io', () => {
   it('joins its room whenever it is connected, and passes frames both ways', () => {
     const { own, channel, socket } = start()
     const [host, options] = socket.how
-    assert.deepEqual(
-      [host, options.forceNew, options.transports],
-      ['http://host?conflux=1', true, ['websocket']],
-    )
+    assert.deepEqual([host, options.forceNew, options.transports], ['http://host?conflux=1', true, ['websocket']])
     channel.send('b', frame(1))
     assert.deepEqual([channel.connected, socket.emitted], [false, []])
     socket.connected = true
     socket.say('connect')
-    assert.deepEqual(
-      [channel.connected, own.changes, socket.emitted.splice(0)],
-      [true, 1, [['conflux:join', 'room', 'me']]],
-    )
+    assert.deepEqual([channel.connected, own.changes, socket.emitted.splice(0)], [true, 1, [['conflux:join', 'room', 'me']]])
     channel.send('b', frame(2))
     channel.broadcast(frame(3))
-    assert.deepEqual(
-      socket.emitted.map(([name, to, data]) => [name, to, [...data]]),
-      [
-        ['conflux:frame', 'b', [2]],
-        ['conflux:frame', null, [3]],
-      ],
-    )
+    assert.deepEqual(socket.emitted.map(([name, to, data]) => [name, to, [...data]]), [['conflux:frame', 'b', [2]], ['conflux:frame', null, [3]]])
     socket.say('conflux:frame', Buffer.from([4]))
     assert.deepEqual(own.received, [[4]])
     socket.connected = false
@@ -810,20 +700,11 @@ describe('socket.io', () => {
 
   it('reports once per outage that the server cannot be reached', () => {
     const { own, socket, reports } = start()
-    socket.say(
-      'connect_error',
-      Object.assign(new Error('websocket error'), { description: { message: 'refused' } }),
-    )
+    socket.say('connect_error', Object.assign(new Error('websocket error'), { description: { message: 'refused' } }))
     socket.say('connect_error', new Error('again'))
     assert.equal(own.changes, 2)
-    assert.deepEqual(
-      reports.map(([code]) => code),
-      ['SOCKET_IO'],
-    )
-    assert.match(
-      reports[0][1],
-      /^the socket.io server at http:\/\/host cannot be reached \(refused\)/,
-    )
+    assert.deepEqual(reports.map(([code]) => code), ['SOCKET_IO'])
+    assert.match(reports[0][1], /^the socket.io server at http:\/\/host cannot be reached \(refused\)/)
     socket.say('connect')
     socket.say('connect_error', new Error('another outage'))
     assert.match(reports[1][1], /\(another outage\)/)
@@ -832,11 +713,7 @@ describe('socket.io', () => {
   it('takes the `io` of the page, or that of the npm package, or says what is missing', () => {
     const made = []
     globalThis.io = (host) => made.push(`page ${host}`) && new Emitter()
-    const make = (platform) =>
-      connect(
-        CHANNELS['socket.io']({ host: 'h' }, platform, () => {}),
-        'me',
-      )
+    const make = (platform) => connect(CHANNELS['socket.io']({ host: 'h' }, platform, () => {}), 'me')
     const node = { require: (name) => ({ io: () => made.push(name) && new Emitter() }) }
     make(node)
     delete globalThis.io
@@ -847,14 +724,8 @@ describe('socket.io', () => {
         throw new Error('not found')
       },
     }
-    assert.throws(() => make(missing), {
-      code: 'MISSING_PEER',
-      message: /npm install socket\.io-client$/,
-    })
-    assert.throws(() => make({}), {
-      code: 'MISSING_PEER',
-      message: /npm install socket\.io-client, and pass its `io` as `channel\.io`$/,
-    })
+    assert.throws(() => make(missing), { code: 'MISSING_PEER', message: /npm install socket\.io-client$/ })
+    assert.throws(() => make({}), { code: 'MISSING_PEER', message: /npm install socket\.io-client, and pass its `io` as `channel\.io`$/ })
   })
 })
 
@@ -866,32 +737,21 @@ describe('custom', () => {
       if (fails === 'throws') throw new Error(`no ${name}`)
       return fails === 'rejects' ? Promise.reject(`no ${name}`) : fails
     }
-    const user = Object.fromEntries(
-      ['connect', 'disconnect', 'send', 'broadcast'].map((name) => [
-        name,
-        (...args) => {
-          calls.push([name, args])
-          return fail(name)
-        },
-      ]),
-    )
+    const user = Object.fromEntries(['connect', 'disconnect', 'send', 'broadcast'].map((name) => [name, (...args) => {
+      calls.push([name, args])
+      return fail(name)
+    }]))
     user.connected = 'perhaps'
     const { reports, report } = reporter()
     const own = connect(CHANNELS.custom(user, {}, report), 'me')
     const [[, [id, receive, changed]]] = calls.splice(0)
     receive(frame(1).buffer)
     changed()
-    assert.deepEqual(
-      [id, own.received, own.changes, own.channel.connected],
-      ['me', [[1]], 1, 'perhaps'],
-    )
+    assert.deepEqual([id, own.received, own.changes, own.channel.connected], ['me', [[1]], 1, 'perhaps'])
     for (fails of [undefined, null, {}, Promise.resolve()]) own.channel.send('b', frame(2))
     await turn()
     assert.deepEqual(reports, [])
-    assert.deepEqual(
-      calls.map(([name, args]) => [name, args[0]]),
-      Array(4).fill(['send', 'b']),
-    )
+    assert.deepEqual(calls.map(([name, args]) => [name, args[0]]), Array(4).fill(['send', 'b']))
     fails = 'throws'
     own.channel.broadcast(frame(3))
     assert.deepEqual(reports, [], 'not while the core runs')
@@ -900,14 +760,8 @@ describe('custom', () => {
     own.channel.disconnect()
     await turn()
     assert.deepEqual(reports, [
-      [
-        'CHANNEL_FAILED',
-        "the channel's `broadcast` threw, which counts as a lost frame: no broadcast",
-      ],
-      [
-        'CHANNEL_FAILED',
-        "the channel's `disconnect` failed, which counts as a lost frame: no disconnect",
-      ],
+      ['CHANNEL_FAILED', "the channel's `broadcast` threw, which counts as a lost frame: no broadcast"],
+      ['CHANNEL_FAILED', "the channel's `disconnect` failed, which counts as a lost frame: no disconnect"],
     ])
   })
 })

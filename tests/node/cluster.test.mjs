@@ -7,18 +7,7 @@ import { after, before, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import { WebSocket } from 'ws'
-import {
-  brisk,
-  closeAll,
-  cluster,
-  imported as conflux,
-  leaderOf,
-  methods,
-  packageDir,
-  reduce,
-  startRelay,
-  until,
-} from './support.mjs'
+import { brisk, closeAll, cluster, imported as conflux, leaderOf, methods, packageDir, reduce, startRelay, until } from './support.mjs'
 import { modulesDir } from '../modules.mjs'
 
 const require = createRequire(import.meta.url)
@@ -94,9 +83,7 @@ describe('forming', () => {
       node.on('commit', ({ action }) => actions.push(action))
       return actions
     })
-    await Promise.all(
-      nodes.flatMap((node, i) => [1, 2, 3].map((nth) => node.perform('append', [`${i}-${nth}`]))),
-    )
+    await Promise.all(nodes.flatMap((node, i) => [1, 2, 3].map((nth) => node.perform('append', [`${i}-${nth}`]))))
     await Promise.all(nodes.map((node) => node.read()))
     for (const actions of told) assert.deepEqual(actions, nodes[0].getState())
     assert.equal(told[0].length, 9)
@@ -108,10 +95,7 @@ describe('forming', () => {
     const first = node('a', 3, channel)
     const early = first.perform('append', ['early'])
     const second = node('b', 3, channel)
-    await until(
-      [first, second],
-      () => first.status().present === 2 && second.status().present === 2,
-    )
+    await until([first, second], () => first.status().present === 2 && second.status().present === 2)
     assert.equal(first.status().phase, 'forming')
     const third = node('c', 3, channel)
     assert.equal(await early, 'early')
@@ -145,11 +129,7 @@ describe('forming', () => {
     three[1] = node('b', 3, channel)
     await three[1].perform('append', ['again'])
     await works(three)
-    await until(
-      three,
-      () => three.every((one) => one.status().learners.length === 0),
-      'three voters',
-    )
+    await until(three, () => three.every((one) => one.status().learners.length === 0), 'three voters')
     await closeAll(three)
   })
 
@@ -182,13 +162,8 @@ describe('forming', () => {
   it('tells nodes that they expect different sizes', async () => {
     const channel = { name: 'memory', channel: 'sizes' }
     const [a, b] = [node('a', 2, channel), node('b', 3, channel)]
-    const codes = await Promise.all(
-      [a, b].map((n) => new Promise((resolve) => n.on('error', resolve))),
-    )
-    assert.deepEqual(
-      codes.map((e) => e.code),
-      ['SIZE_MISMATCH', 'SIZE_MISMATCH'],
-    )
+    const codes = await Promise.all([a, b].map((n) => new Promise((resolve) => n.on('error', resolve))))
+    assert.deepEqual(codes.map((e) => e.code), ['SIZE_MISMATCH', 'SIZE_MISMATCH'])
     assert.match(codes[0].message, /node `b` has clusterSize 3 and this one 2/)
     await closeAll([a, b])
   })
@@ -219,16 +194,8 @@ describe('user code that takes long', () => {
   it('does not hold up the other nodes: a follower replies before its reducer runs', async () => {
     const flag = new Int32Array(new SharedArrayBuffer(8))
     const electionTimeout = { min: 3_000, max: 5_000 }
-    const options = {
-      eval: true,
-      workerData: {
-        flag,
-        electionTimeout,
-        entry: pathToFileURL(path.join(packageDir, 'node.js')).href,
-      },
-    }
-    const follower = new Worker(
-      `
+    const options = { eval: true, workerData: { flag, electionTimeout, entry: pathToFileURL(path.join(packageDir, 'node.js')).href } }
+    const follower = new Worker(`
       const { workerData: { flag, entry, electionTimeout }, parentPort } = require('node:worker_threads')
       import(entry).then(({ default: conflux }) => {
         const reduce = (state = 0, action) => {
@@ -241,16 +208,9 @@ describe('user code that takes long', () => {
         const node = conflux({ id: 'b', clusterSize: 2, channel: { name: 'broadcast', channel: 'slow' }, electionTimeout, methods: {}, reduce })
         node.ready.then(() => parentPort.postMessage('ready'))
         parentPort.on('message', () => node.close().then(() => process.exit()))
-      })`,
-      options,
-    )
+      })`, options)
     const counts = (state = 0, action) => (action === null ? state : state + 1)
-    const leader = node(
-      'a',
-      2,
-      { name: 'broadcast', channel: 'slow' },
-      { reduce: counts, electionTimeout },
-    )
+    const leader = node('a', 2, { name: 'broadcast', channel: 'slow' }, { reduce: counts, electionTimeout })
     await once(follower, 'message')
     assert.equal(leader.status().role, 'leader')
     await leader.perform('append', ['slow'])
@@ -292,10 +252,7 @@ describe('user code that takes long', () => {
     await nodes[1].perform('append', ['x'])
     const leader = await leaderOf(nodes)
     const follower = nodes.find((other) => other !== leader)
-    const [to, back] = [follower, leader].map(
-      (from) =>
-        `${from.status().id} to ${from === leader ? follower.status().id : leader.status().id}`,
-    )
+    const [to, back] = [follower, leader].map((from) => `${from.status().id} to ${from === leader ? follower.status().id : leader.status().id}`)
     await follower.read()
     sent.length = 0
     await follower.perform('look')
@@ -374,14 +331,9 @@ describe('faults', () => {
     await away.read()
     const [first, ...rest] = seen
     assert.deepEqual([first.nodeId, 'action' in first], [null, false])
-    assert.ok(
-      rest.every(({ nodeId, index }) => nodeId === writer.status().id && index > first.index),
-    )
+    assert.ok(rest.every(({ nodeId, index }) => nodeId === writer.status().id && index > first.index))
     assert.ok(rest.length < 4, 'some came in the snapshot')
-    assert.deepEqual(
-      away.getState().map((value) => value[0]),
-      ['b', '1', '2', '3', '4'],
-    )
+    assert.deepEqual(away.getState().map((value) => value[0]), ['b', '1', '2', '3', '4'])
     await closeAll(nodes)
   })
 
@@ -414,12 +366,7 @@ describe('broadcast', () => {
     }
     try {
       const channel = broadcast()
-      channel.connect(
-        'me',
-        () => {},
-        () => {},
-        'many',
-      )
+      channel.connect('me', () => {}, () => {}, 'many')
       const last = new Real('conflux:many:node-999')
       const received = once(last, 'message')
       for (let node = 0; node < 1_000; node++) channel.send(`node-${node}`, new Uint8Array([7]))
@@ -451,12 +398,7 @@ describe('websocket', () => {
     relay = await startRelay()
   })
   after(() => relay.stop())
-  const channel = (room) => ({
-    name: 'websocket',
-    url: `ws://${relay.address}/ws`,
-    room,
-    WebSocket,
-  })
+  const channel = (room) => ({ name: 'websocket', url: `ws://${relay.address}/ws`, room, WebSocket })
 
   it('carries clusters through the relay, and keeps rooms apart', async () => {
     const one = ['a', 'b', 'c'].map((id) => node(id, 3, channel('one')))
@@ -472,15 +414,11 @@ describe('websocket', () => {
         return undefined
       }
     }
-    const nodes = ['a', 'b', 'c'].map((id) =>
-      node(id, 3, { ...channel('plain'), WebSocket: Plain }),
-    )
+    const nodes = ['a', 'b', 'c'].map((id) => node(id, 3, { ...channel('plain'), WebSocket: Plain }))
     await works(nodes)
     await closeAll(nodes)
     if (typeof globalThis.WebSocket === 'function') return
-    assert.throws(() => node('a', 1, { ...channel('none'), WebSocket: null }), {
-      code: 'UNSUPPORTED',
-    })
+    assert.throws(() => node('a', 1, { ...channel('none'), WebSocket: null }), { code: 'UNSUPPORTED' })
   })
 
   it('reconnects when the relay restarts, and nothing acknowledged is lost', async () => {
@@ -504,8 +442,7 @@ describe('websocket', () => {
     await Promise.all(nodes.map((n) => n.read()))
     for (const n of nodes) {
       const state = n.getState()
-      for (const value of acknowledged)
-        assert.equal(state.filter((x) => x === value).length, 1, value)
+      for (const value of acknowledged) assert.equal(state.filter((x) => x === value).length, 1, value)
     }
     await closeAll(nodes)
   })
@@ -530,12 +467,7 @@ describe('websocket', () => {
   })
 
   it('keeps trying to connect to an address where nobody listens, until close()', async () => {
-    const lonely = node('a', 1, {
-      name: 'websocket',
-      url: 'ws://127.0.0.1:9/ws',
-      room: 'r',
-      WebSocket,
-    })
+    const lonely = node('a', 1, { name: 'websocket', url: 'ws://127.0.0.1:9/ws', room: 'r', WebSocket })
     assert.equal(await lonely.perform('append', ['alone']), 'alone')
     assert.equal(lonely.status().connected, false)
     await lonely.close()
@@ -563,8 +495,7 @@ describe('bad input', () => {
     ]
     for (let end = 0; end < good.length; end += 3) frames.push(good.slice(0, end))
     // Each single bit of a good frame flipped, which the checksum must detect.
-    for (let bit = 32; bit < good.length * 8; bit++)
-      frames.push(of((f) => (f[bit >> 3] ^= 1 << (bit & 7))))
+    for (let bit = 32; bit < good.length * 8; bit++) frames.push(of((f) => (f[bit >> 3] ^= 1 << (bit & 7))))
     return frames
   }
 
@@ -575,9 +506,7 @@ describe('bad input', () => {
     const errors = []
     for (const n of nodes) n.on('error', (error) => errors.push(error))
     await works(nodes)
-    const samples = ['a', 'b', 'c'].map((id) =>
-      seen.filter(([to]) => to === id).map(([, frame]) => frame),
-    )
+    const samples = ['a', 'b', 'c'].map((id) => seen.filter(([to]) => to === id).map(([, frame]) => frame))
     for (const [i, id] of ['a', 'b', 'c'].entries()) {
       // Frames of every kind: forming, elections, entries, performs, reads.
       for (const good of [samples[i][0], ...samples[i].slice(-12)]) {
@@ -616,13 +545,7 @@ describe('bad input', () => {
     await works(nodes)
     const everyone = new BroadcastChannel('conflux:bad')
     const one = new BroadcastChannel('conflux:bad:b')
-    for (const junk of [
-      new Uint8Array(100),
-      'text',
-      { a: 1 },
-      null,
-      new Uint8Array([67, 102, 120, 9, 1]),
-    ]) {
+    for (const junk of [new Uint8Array(100), 'text', { a: 1 }, null, new Uint8Array([67, 102, 120, 9, 1])]) {
       everyone.postMessage(junk)
       one.postMessage(junk)
     }
@@ -637,25 +560,17 @@ describe('bad input', () => {
   it('junk through the relay is reported, and performs go on', async () => {
     const relay = await startRelay()
     const url = `ws://${relay.address}/ws`
-    const nodes = ['a', 'b', 'c'].map((id) =>
-      node(id, 3, { name: 'websocket', url, room: 'r', WebSocket }),
-    )
+    const nodes = ['a', 'b', 'c'].map((id) => node(id, 3, { name: 'websocket', url, room: 'r', WebSocket }))
     const errors = []
     nodes[0].on('error', (error) => errors.push(error.code))
     await works(nodes)
     const stranger = new WebSocket(`${url}?room=r&id=stranger&notices=1`)
     await new Promise((resolve) => stranger.on('open', resolve))
-    for (const junk of [
-      [0, 1, 2, 3],
-      [1, 97, 67, 102, 120, 9],
-      [0, 67, 102, 120, 1, 255, 255],
-    ]) {
+    for (const junk of [[0, 1, 2, 3], [1, 97, 67, 102, 120, 9], [0, 67, 102, 120, 1, 255, 255]]) {
       stranger.send(Uint8Array.from(junk))
     }
     await until(nodes, () => errors.includes('BAD_FRAME') && errors.includes('VERSION'))
-    const closed = new Promise((resolve) =>
-      stranger.on('close', (code, reason) => resolve([code, String(reason)])),
-    )
+    const closed = new Promise((resolve) => stranger.on('close', (code, reason) => resolve([code, String(reason)])))
     stranger.send('text')
     const [code, reason] = await closed
     assert.equal(code, 4400)
@@ -690,16 +605,6 @@ describe('bad input', () => {
     assert.equal(await waits, 'through it all')
     await works(nodes)
     await closeAll(nodes)
-    assert.throws(
-      () =>
-        node('x', 1, {
-          ...hub.channel(),
-          name: 'custom',
-          connect() {
-            throw new Error('no line')
-          },
-        }),
-      /no line/,
-    )
+    assert.throws(() => node('x', 1, { ...hub.channel(), name: 'custom', connect() { throw new Error('no line') } }), /no line/)
   })
 })

@@ -77,26 +77,15 @@ const turn = () => new Promise((resolve) => setTimeout(resolve, 20))
 
 /** Checks what a node is like after a crash: what waited was rejected, what comes later is, too, and it closes. */
 const checkEnd = async (node, errors, { state, waited = [] }) => {
-  assert.deepEqual(
-    await ends(...waited),
-    waited.map(() => 'CRASHED'),
-  )
-  assert.deepEqual(await ends(node.perform('append', ['later']), node.read()), [
-    'CRASHED',
-    'CRASHED',
-  ])
-  const asked = new Promise((resolve) =>
-    node.perform('append', ['later'], (error) => resolve(error.code)),
-  )
+  assert.deepEqual(await ends(...waited), waited.map(() => 'CRASHED'))
+  assert.deepEqual(await ends(node.perform('append', ['later']), node.read()), ['CRASHED', 'CRASHED'])
+  const asked = new Promise((resolve) => node.perform('append', ['later'], (error) => resolve(error.code)))
   assert.equal(await asked, 'CRASHED')
   await turn()
   assert.deepEqual(errors, ['CRASHED'])
   assert.deepEqual([node.getState(), node.getProvisionalState()], [state, state])
   const { phase, role, leaderId, connected } = node.status()
-  assert.deepEqual(
-    { phase, role, leaderId, connected },
-    { phase: 'refused', role: 'follower', leaderId: null, connected: false },
-  )
+  assert.deepEqual({ phase, role, leaderId, connected }, { phase: 'refused', role: 'follower', leaderId: null, connected: false })
   node.subscribe(() => {})()
   node.on('commit', () => {})()
   node.simulate({ isolated: true })
@@ -158,10 +147,7 @@ describe('a core that crashes', () => {
     node.subscribe(() => notified++)
     node.on('commit', () => notified++)
     const { sent } = channel
-    await checkEnd(node, errors, {
-      state: ['before'],
-      waited: [node.perform('trap', ['x']), node.read()],
-    })
+    await checkEnd(node, errors, { state: ['before'], waited: [node.perform('trap', ['x']), node.read()] })
     assert.deepEqual([notified, channel.sent - sent, channel.disconnected], [0, 0, 1])
   })
 
@@ -221,10 +207,7 @@ describe('a core that crashes', () => {
     assert.deepEqual(await ends(...waited), ['CRASHED', 'CRASHED'])
     await checkEnd(a, errors[0], { state: ['before'] })
     await checkEnd(b, errors[1], { state: ['before'] })
-    assert.throws(() => conflux(alone(room())), {
-      code: 'CRASHED',
-      message: /reload the page, or restart the process/,
-    })
+    assert.throws(() => conflux(alone(room())), { code: 'CRASHED', message: /reload the page, or restart the process/ })
   })
 
   it('keeps no provisional state that is older than a state that was read', async () => {
@@ -240,9 +223,7 @@ describe('a core that crashes', () => {
 
   it('lets the nodes elsewhere take over', async () => {
     const channel = room()
-    const nodes = ['a', 'b', 'c'].map((id) =>
-      instance()({ id, clusterSize: 3, channel, methods, reduce }),
-    )
+    const nodes = ['a', 'b', 'c'].map((id) => instance()({ id, clusterSize: 3, channel, methods, reduce }))
     const errors = nodes.map(errorsOf)
     const leader = await leaderOf(nodes)
     const others = nodes.filter((node) => node !== leader)
@@ -278,12 +259,7 @@ describe('a core that crashes', () => {
     let closed = 0
     const platform = {
       missing: () => undefined,
-      tabs: () => ({
-        ask() {},
-        write() {},
-        close: () => closed++,
-        destroyed: new Promise(() => {}),
-      }),
+      tabs: () => ({ ask() {}, write() {}, close: () => closed++, destroyed: new Promise(() => {}) }),
     }
     const channel = { name: 'broadcast' }
     const node = instance(platform)({ cluster: 'crash', channel, methods, reduce })
@@ -332,12 +308,7 @@ describe('a core that crashes', () => {
       }
       assert.equal(caught, thrown)
     }
-    const refusing = {
-      ...probe(),
-      get connected() {
-        throw new Error('no line')
-      },
-    }
+    const refusing = { ...probe(), get connected() { throw new Error('no line') } }
     const other = conflux(alone(refusing, { id: 'b' }))
     assert.equal(await other.perform('append', ['x']), 'x')
     assert.equal(other.status().connected, false)
@@ -349,14 +320,7 @@ describe('a core that crashes', () => {
 it('a crashed node releases its journals at once', async (t) => {
   const journals = { update() {}, closing() {}, close: t.mock.fn() }
   const conflux = instance({ missing: () => undefined, journals: () => journals })
-  const channel = {
-    name: 'websocket',
-    url: 'ws://127.0.0.1/ws',
-    room: 'r',
-    WebSocket: class {
-      close() {}
-    },
-  }
+  const channel = { name: 'websocket', url: 'ws://127.0.0.1/ws', room: 'r', WebSocket: class { close() {} } }
   const node = conflux({ channel, offline: true, storage: 'memory', methods, reduce })
   const crashed = new Promise((resolve) => node.on('error', resolve))
   trap()

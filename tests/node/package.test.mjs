@@ -19,10 +19,7 @@ const tarball = async () => {
   return path.join(folder, name)
 }
 
-for (const [what, source] of [
-  ['the folder', async () => packageDir],
-  ['the tarball', tarball],
-]) {
+for (const [what, source] of [['the folder', async () => packageDir], ['the tarball', tarball]]) {
   describe(`npm install of ${what}`, () => {
     let folder
     const node = async (name, text) => {
@@ -35,9 +32,7 @@ for (const [what, source] of [
     before(async () => {
       folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-install-'))
       await writeFile(path.join(folder, 'package.json'), '{"private": true}')
-      await runCommand('npm', ['install', '--offline', '--no-audit', '--no-fund', await source()], {
-        cwd: folder,
-      })
+      await runCommand('npm', ['install', '--offline', '--no-audit', '--no-fund', await source()], { cwd: folder })
     })
     after(() => rm(folder, { recursive: true }))
 
@@ -49,17 +44,14 @@ for (const [what, source] of [
     })
 
     it('runs through require', async () => {
-      const out = await node(
-        'example.cjs',
-        `
+      const out = await node('example.cjs', `
         const conflux = require('conflux-wasm')
         const node = conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory' },
           methods: { append: (x) => x }, reduce: (s = [], a) => (a === null ? s : [...s, a]) })
         node.perform('append', ['x'], (error, action) => {
           console.log(error, action, node.getState())
           node.close()
-        })`,
-      )
+        })`)
       assert.equal(out.trim(), "null x [ 'x' ]")
     })
 
@@ -67,170 +59,27 @@ for (const [what, source] of [
       const files = await readdir(path.join(folder, 'node_modules/conflux-wasm'))
       // Servers of pages without a build match the names like this.
       assert.ok(files.every((name) => /^[\w.]+$/.test(name)))
-      assert.deepEqual(
-        files.toSorted(),
-        [
-          'LICENSE',
-          'NOTICES.txt',
-          'README.md',
-          'browser.js',
-          'conflux.cjs',
-          'conflux.js',
-          'conflux_bg.inline.js',
-          'conflux_bg.js',
-          'conflux_bg.wasm',
-          'conflux_node_bg.wasm',
-          'conflux_room.wasm',
-          'files.cjs',
-          'redis.cjs',
-          'memoryroom.cjs',
-          'idle.cjs',
-          'folderlock.cjs',
-          'sharedserver.cjs',
-          'index.d.ts',
-          'inline.d.ts',
-          'inline.js',
-          'node.cjs',
-          'node.d.cts',
-          'node.js',
-          'openapi.json',
-          'package.json',
-          'react.cjs',
-          'react.d.cts',
-          'react.d.ts',
-          'react.js',
-          'redux.cjs',
-          'redux.d.cts',
-          'redux.d.ts',
-          'redux.js',
-          'background.cjs',
-          'background.d.cts',
-          'background.d.ts',
-          'background.js',
-          'background.js.map',
-          'server.cjs',
-          'server.d.cts',
-          'server.d.ts',
-          'server.js',
-          'server.js.map',
-          'edge.js',
-          'edge.js.map',
-          'effects.cjs',
-          'effects.d.cts',
-          'undo.cjs',
-          'undo.d.cts',
-          'text.cjs',
-          'text.d.cts',
-          'text.d.ts',
-          'text.js',
-          'text.js.map',
-          'collection.cjs',
-          'collection.d.cts',
-          'collection.d.ts',
-          'collection.js',
-          'collection.js.map',
-          'files.d.cts',
-          'files.d.ts',
-          'files.js',
-          'files.js.map',
-          'openfiles.cjs',
-          'methods.cjs',
-          'methods.d.cts',
-          'methods.d.ts',
-          'methods.js',
-          'methods.js.map',
-          'vite.d.ts',
-          'vite.js',
-          'vite.js.map',
-          'shared.d.cts',
-          'shared.d.ts',
-          'shared.js',
-          'shared.js.map',
-          'sharedengine.js',
-          'sharedengine.js.map',
-          'sharedfirstview.js',
-          'sharedfirstview.js.map',
-          'sharedinline.js',
-          'sharedinline.js.map',
-          'sharedload.js',
-          'sharedload.js.map',
-          'sharedmigration.js',
-          'sharedmigration.js.map',
-          'sharedtabs.js',
-          'sharedtabs.js.map',
-          'sharednode.cjs',
-          'sharednode.js',
-          'sharednode.js.map',
-          'react.js.map',
-          'backend.cjs',
-          'backend.d.cts',
-          'backend.d.ts',
-          'backend.js',
-          'backend.js.map',
-          'relaysocket.cjs',
-          'view.cjs',
-          'view.d.cts',
-          'view.d.ts',
-          'view.js',
-          'view.js.map',
-          'history.d.ts',
-          'history.js',
-          'history.js.map',
-          'yjs.cjs',
-          'yjs.d.cts',
-          'yjs.d.ts',
-          'yjs.js',
-          'yjs.js.map',
-          'stores.d.ts',
-          'zustand.cjs',
-          'zustand.d.cts',
-          'zustand.d.ts',
-          'zustand.js',
-          'slim.d.ts',
-          'slim.js',
-          'shell.cjs',
-          'socket.io.cjs',
-          'socket.io.d.cts',
-          'socket.io.d.ts',
-          'socket.io.js',
-          'asks.d.ts',
-          'undo.js',
-          'undo.d.ts',
-          'effects.js',
-          'effects.d.ts',
-          'devtools.js',
-          'devtools.d.ts',
-          'offline.js',
-          'bindings.js',
-          'vue.js',
-          'vue.d.ts',
-          'svelte.js',
-          'svelte.d.ts',
-          'solid.js',
-          'solid.d.ts',
-          'angular.js',
-          'angular.d.ts',
-          'timer.js',
-          'ports.js',
-          ...[
-            'angular',
-            'bindings',
-            'browser',
-            'conflux',
-            'devtools',
-            'effects',
-            'inline',
-            'offline',
-            'redux',
-            'slim',
-            'solid',
-            'svelte',
-            'undo',
-            'vue',
-            'zustand',
-          ].map((name) => `${name}.js.map`),
-        ].toSorted(),
-      )
+      assert.deepEqual(files.toSorted(), [
+        'LICENSE', 'NOTICES.txt', 'README.md', 'browser.js', 'conflux.cjs', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.js', 'conflux_bg.wasm', 'conflux_node_bg.wasm', 'conflux_room.wasm', 'files.cjs', 'redis.cjs', 'memoryroom.cjs', 'idle.cjs', 'folderlock.cjs', 'sharedserver.cjs',
+        'index.d.ts', 'inline.d.ts', 'inline.js', 'node.cjs', 'node.d.cts', 'node.js', 'openapi.json', 'package.json',
+        'react.cjs', 'react.d.cts', 'react.d.ts', 'react.js', 'redux.cjs', 'redux.d.cts', 'redux.d.ts', 'redux.js',
+        'background.cjs', 'background.d.cts', 'background.d.ts', 'background.js', 'background.js.map',
+        'server.cjs', 'server.d.cts', 'server.d.ts', 'server.js', 'server.js.map',
+        'edge.js', 'edge.js.map', 'effects.cjs', 'effects.d.cts', 'undo.cjs', 'undo.d.cts',
+        'text.cjs', 'text.d.cts', 'text.d.ts', 'text.js', 'text.js.map',
+        'collection.cjs', 'collection.d.cts', 'collection.d.ts', 'collection.js', 'collection.js.map',
+        'files.d.cts', 'files.d.ts', 'files.js', 'files.js.map', 'openfiles.cjs',
+        'methods.cjs', 'methods.d.cts', 'methods.d.ts', 'methods.js', 'methods.js.map', 'vite.d.ts', 'vite.js', 'vite.js.map',
+        'shared.d.cts', 'shared.d.ts', 'shared.js', 'shared.js.map', 'sharedengine.js', 'sharedengine.js.map', 'sharedfirstview.js', 'sharedfirstview.js.map', 'sharedinline.js', 'sharedinline.js.map', 'sharedload.js', 'sharedload.js.map', 'sharedmigration.js', 'sharedmigration.js.map', 'sharedtabs.js', 'sharedtabs.js.map', 'sharednode.cjs', 'sharednode.js', 'sharednode.js.map', 'react.js.map',
+        'backend.cjs', 'backend.d.cts', 'backend.d.ts', 'backend.js', 'backend.js.map', 'relaysocket.cjs',
+        'view.cjs', 'view.d.cts', 'view.d.ts', 'view.js', 'view.js.map',
+        'history.d.ts', 'history.js', 'history.js.map',
+        'yjs.cjs', 'yjs.d.cts', 'yjs.d.ts', 'yjs.js', 'yjs.js.map',
+        'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
+        'slim.d.ts', 'slim.js', 'shell.cjs', 'socket.io.cjs', 'socket.io.d.cts', 'socket.io.d.ts', 'socket.io.js',
+        'asks.d.ts', 'undo.js', 'undo.d.ts', 'effects.js', 'effects.d.ts', 'devtools.js', 'devtools.d.ts', 'offline.js', 'bindings.js', 'vue.js', 'vue.d.ts', 'svelte.js', 'svelte.d.ts', 'solid.js', 'solid.d.ts', 'angular.js', 'angular.d.ts', 'timer.js', 'ports.js',
+        ...['angular', 'bindings', 'browser', 'conflux', 'devtools', 'effects', 'inline', 'offline', 'redux', 'slim', 'solid', 'svelte', 'undo', 'vue', 'zustand'].map((name) => `${name}.js.map`),
+      ].toSorted())
     })
 
     // npm installs a folder as a link, so other packages are looked up where the link leads. The remaining tests must
@@ -240,129 +89,21 @@ for (const [what, source] of [
     it('exports exactly these names, through import and require', async () => {
       const pinned = {
         'conflux-wasm': ['conflux', 'default'],
-        'conflux-wasm/react': [
-          'Avatars',
-          'Cursors',
-          'fromAtoms',
-          'useConflux',
-          'useDocument',
-          'useNode',
-          'usePending',
-          'usePresence',
-          'useProvisional',
-          'useShared',
-          'useSharedIds',
-          'useSharedItem',
-          'useStatus',
-          'useUndo',
-          'useView',
-          'withFirstView',
-        ],
-        'conflux-wasm/vue': [
-          'Avatars',
-          'Cursors',
-          'fromPinia',
-          'useConflux',
-          'useDocument',
-          'useNode',
-          'usePending',
-          'usePresence',
-          'useProvisional',
-          'useShared',
-          'useStatus',
-          'useUndo',
-          'useView',
-          'withFirstView',
-        ],
-        'conflux-wasm/svelte': [
-          'avatars',
-          'cursors',
-          'fromWritables',
-          'useConflux',
-          'useDocument',
-          'useNode',
-          'usePending',
-          'usePresence',
-          'useProvisional',
-          'useShared',
-          'useStatus',
-          'useUndo',
-          'useView',
-          'withFirstView',
-        ],
-        'conflux-wasm/solid': [
-          'avatars',
-          'cursors',
-          'useConflux',
-          'useDocument',
-          'useNode',
-          'usePending',
-          'usePresence',
-          'useProvisional',
-          'useShared',
-          'useSharedIds',
-          'useSharedItem',
-          'useStatus',
-          'useUndo',
-          'useView',
-          'withFirstView',
-        ],
-        'conflux-wasm/angular': [
-          'injectDocument',
-          'sharedPresence',
-          'sharedSignal',
-          'sharedStatus',
-          'withFirstView',
-        ],
-        'conflux-wasm/redux': [
-          'actionRejected',
-          'confluxEnhancer',
-          'invertSync',
-          'sharedChanged',
-          'sharedOptions',
-        ],
+        'conflux-wasm/react': ['Avatars', 'Cursors', 'fromAtoms', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
+        'conflux-wasm/vue': ['Avatars', 'Cursors', 'fromPinia', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
+        'conflux-wasm/svelte': ['avatars', 'cursors', 'fromWritables', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
+        'conflux-wasm/solid': ['avatars', 'cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
+        'conflux-wasm/angular': ['injectDocument', 'sharedPresence', 'sharedSignal', 'sharedStatus', 'withFirstView'],
+        'conflux-wasm/redux': ['actionRejected', 'confluxEnhancer', 'invertSync', 'sharedChanged', 'sharedOptions'],
         'conflux-wasm/zustand': ['invertSync', 'shared'],
         'conflux-wasm/shared': ['avatars', 'createShared', 'cursors', 'saveChanges'],
         'conflux-wasm/undo': ['createUndo'],
-        'conflux-wasm/text': [
-          'applyChange',
-          'bindText',
-          'createEdit',
-          'invertChange',
-          'plainText',
-          'textRef',
-          'transformEdit',
-        ],
-        'conflux-wasm/collection': [
-          'changes',
-          'empty',
-          'entries',
-          'get',
-          'remove',
-          'removeMany',
-          'set',
-          'setMany',
-          'size',
-          'update',
-          'values',
-        ],
+        'conflux-wasm/text': ['applyChange', 'bindText', 'createEdit', 'invertChange', 'plainText', 'textRef', 'transformEdit'],
+        'conflux-wasm/collection': ['changes', 'empty', 'entries', 'get', 'remove', 'removeMany', 'set', 'setMany', 'size', 'update', 'values'],
         'conflux-wasm/history': ['openHistory', 'recordHistory', 'timeline'],
         'conflux-wasm/effects': ['runEffects'],
-        'conflux-wasm/background': [
-          'adoptUnsent',
-          'closeInBackground',
-          'listUnsent',
-          'logout',
-          'pendingInBackground',
-          'sendUnsent',
-        ],
-        'conflux-wasm/server': [
-          'createServer',
-          'deleteRoom',
-          'revokeAccess',
-          'serveRooms',
-          'signToken',
-        ],
+        'conflux-wasm/background': ['adoptUnsent', 'closeInBackground', 'listUnsent', 'logout', 'pendingInBackground', 'sendUnsent'],
+        'conflux-wasm/server': ['createServer', 'deleteRoom', 'revokeAccess', 'serveRooms', 'signToken'],
         'conflux-wasm/backend': ['connectServer', 'deleteRoom', 'revokeAccess'],
         'conflux-wasm/files': ['openFiles'],
         'conflux-wasm/methods': ['serverOnly', 'withArgs'],
@@ -372,9 +113,7 @@ for (const [what, source] of [
         'conflux-wasm/inline': ['conflux', 'default'],
         'conflux-wasm/slim': ['load'],
       }
-      const out = await node(
-        'names.mjs',
-        `
+      const out = await node('names.mjs', `
         import { createRequire } from 'node:module'
         import { mkdirSync, writeFileSync } from 'node:fs'
         const require = createRequire(import.meta.url)
@@ -401,53 +140,31 @@ for (const [what, source] of [
           const required = Object.keys(require(entry)).sort()
           if (String(required) !== String(names[entry])) throw new Error(entry + ' requires ' + required)
         }
-        console.log(JSON.stringify(names))`,
-      )
+        console.log(JSON.stringify(names))`)
       assert.deepEqual(JSON.parse(out), pinned)
-      const { exports } = JSON.parse(
-        await readFile(path.join(folder, 'node_modules/conflux-wasm/package.json'), 'utf8'),
-      )
+      const { exports } = JSON.parse(await readFile(path.join(folder, 'node_modules/conflux-wasm/package.json'), 'utf8'))
       const entries = Object.keys(pinned).map((entry) => entry.replace('conflux-wasm', '.'))
       // tests/node/yjs.test.mjs and tests/relay/vite.test.mjs import the entries that need their peers.
-      assert.deepEqual(
-        Object.keys(exports).sort(),
-        [
-          ...entries,
-          './yjs',
-          './vite',
-          './conflux_bg.wasm',
-          './conflux_room.wasm',
-          './openapi.json',
-          './package.json',
-        ].sort(),
-      )
+      assert.deepEqual(Object.keys(exports).sort(), [...entries, './yjs', './vite', './conflux_bg.wasm', './conflux_room.wasm', './openapi.json', './package.json'].sort())
     })
 
     it('names the version of redis that the channel needs if an older one is installed', async () => {
-      const [modules, old] = [
-        path.join(folder, 'node_modules'),
-        path.resolve('node_modules/gaggle/node_modules/redis'),
-      ]
+      const [modules, old] = [path.join(folder, 'node_modules'), path.resolve('node_modules/gaggle/node_modules/redis')]
       await symlink(old, path.join(modules, 'redis'), 'junction')
-      const out = await node(
-        'old.mjs',
-        `
+      const out = await node('old.mjs', `
         import conflux from 'conflux-wasm'
         try {
           conflux({ id: 'a', clusterSize: 1, methods: {}, reduce: (state = 0) => state, channel: { name: 'redis' } })
         } catch (error) {
           console.log(error.code + ': ' + error.message)
-        }`,
-      )
+        }`)
       await rm(path.join(modules, 'redis'))
       const message = 'Conflux needs redis 5 or newer, and an older one is installed'
       assert.equal(out.trim(), `MISSING_PEER: ${message}: npm install redis@latest`)
     })
 
     it('names the npm package that a channel needs if it is not installed', async () => {
-      const out = await node(
-        'peer.mjs',
-        `
+      const out = await node('peer.mjs', `
         import conflux from 'conflux-wasm'
         const options = { id: 'a', clusterSize: 1, methods: {}, reduce: (state = 0) => state }
         for (const channel of [{ name: 'redis' }, { name: 'socket.io', host: 'http://localhost:1', channel: 'c' }]) {
@@ -456,8 +173,7 @@ for (const [what, source] of [
           } catch (error) {
             console.log(error.code + ': ' + error.message)
           }
-        }`,
-      )
+        }`)
       assert.deepEqual(out.trim().split('\n'), [
         'MISSING_PEER: the channel `redis` needs the npm package redis: npm install redis',
         'MISSING_PEER: the channel `socket.io` needs the npm package socket.io-client: npm install socket.io-client',

@@ -8,9 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { modulesDir } from '../modules.mjs'
 
-const { CLUSTER_CHANNELS, createConflux } = await import(
-  pathToFileURL(path.join(modulesDir, 'shell.js'))
-)
+const { CLUSTER_CHANNELS, createConflux } = await import(pathToFileURL(path.join(modulesDir, 'shell.js')))
 
 const turn = () => new Promise((resolve) => setImmediate(resolve))
 
@@ -29,30 +27,13 @@ const coreClass = () =>
   class Core {
     /** Connects once. */
     static connection() {
-      return withMethods(['handle', 'deadline', 'restart', 'free'], (_, [event]) =>
-        event === 'start' ? ['connect'] : undefined,
-      )
+      return withMethods(['handle', 'deadline', 'restart', 'free'], (_, [event]) => (event === 'start' ? ['connect'] : undefined))
     }
 
     calls = []
     now = {
-      id: 'a',
-      phase: 'member',
-      role: 'leader',
-      leaderId: 'a',
-      members: ['a'],
-      paused: false,
-      isolated: false,
-      connected: true,
-      pending: 0,
-      access: null,
-      reason: null,
-      waitingForJudge: false,
-      hasState: true,
-      counters: { framesSent: 0 },
-      unsentElsewhere: 0,
-      unsentByOthers: 0,
-      handedBack: [],
+      id: 'a', phase: 'member', role: 'leader', leaderId: 'a', members: ['a'], paused: false, isolated: false, connected: true, pending: 0, access: null, reason: null, waitingForJudge: false, hasState: true, counters: { framesSent: 0 },
+      unsentElsewhere: 0, unsentByOthers: 0, handedBack: [],
     }
 
     sentBefore = () => Infinity
@@ -60,22 +41,7 @@ const coreClass = () =>
     constructor(options, transport, hooks, initial, hidden) {
       Object.assign(this, { options, transport, hooks, hidden, committed: initial, ahead: initial })
       Core.last = this
-      for (const name of [
-        'perform',
-        'present',
-        'read',
-        'destroy',
-        'close',
-        'watch',
-        'simulate',
-        'receive',
-        'changed',
-        'turn',
-        'broken',
-        'restored',
-        'recorded',
-        'free',
-      ]) {
+      for (const name of ['perform', 'present', 'read', 'destroy', 'close', 'watch', 'simulate', 'receive', 'changed', 'turn', 'broken', 'restored', 'recorded', 'free']) {
         this[name] = (...args) => {
           this.calls.push([name, ...args])
         }
@@ -111,22 +77,12 @@ const coreClass = () =>
   }
 
 const reduce = (state = [], action) => (action === null ? state : [...state, action])
-const good = {
-  id: 'a',
-  clusterSize: 1,
-  channel: { name: 'memory', channel: 'alone' },
-  methods: { append: (x) => x },
-  reduce,
-}
+const good = { id: 'a', clusterSize: 1, channel: { name: 'memory', channel: 'alone' }, methods: { append: (x) => x }, reduce }
 
 /** Makes a node. */
 const make = (options = {}, platform = {}) => {
   const Core = coreClass()
-  const node = createConflux(() => Core, {
-    missing: () => 'a browser',
-    channels: CLUSTER_CHANNELS,
-    ...platform,
-  })({ ...good, ...options })
+  const node = createConflux(() => Core, { missing: () => 'a browser', channels: CLUSTER_CHANNELS, ...platform })({ ...good, ...options })
   return { node, core: Core.last, hooks: Core.last.hooks, Core }
 }
 
@@ -150,57 +106,28 @@ describe('options', () => {
       }
     }
     const text = 'conflux() expects an object of options, which is required, and got '
-    for (const [options, got] of [
-      [undefined, 'nothing'],
-      [null, 'nothing'],
-      ['x'.repeat(50), `"${'x'.repeat(40)}"`],
-      [7, '7'],
-      [true, 'true'],
-    ]) {
+    for (const [options, got] of [[undefined, 'nothing'], [null, 'nothing'], ['x'.repeat(50), `"${'x'.repeat(40)}"`], [7, '7'], [true, 'true']]) {
       assert.equal(get(options), `Invalid options: ${text}${got}`)
     }
-    assert.equal(
-      get(() => {}),
-      `Invalid options: ${text}a function`,
-    )
+    assert.equal(get(() => {}), `Invalid options: ${text}a function`)
     for (const nothing of [undefined, null]) {
-      assert.match(
-        refused({ reduce: nothing }),
-        /^INVALID_OPTIONS: Invalid options: `reduce` is required$/,
-      )
-      assert.match(
-        refused({ cluster: 'party \ud83c' }),
-        /^INVALID_OPTIONS: Invalid options: `cluster` has a lone surrogate in "party .*was the string cut inside an emoji\?$/,
-      )
+      assert.match(refused({ reduce: nothing }), /^INVALID_OPTIONS: Invalid options: `reduce` is required$/)
+      assert.match(refused({ cluster: 'party \ud83c' }), /^INVALID_OPTIONS: Invalid options: `cluster` has a lone surrogate in "party .*was the string cut inside an emoji\?$/)
       assert.match(refused({ members: ['a', '\udf89'] }), /`members` has a lone surrogate/)
       assert.match(refused({ methods: nothing }), /`methods` is required$/)
     }
-    for (const [value, got] of [
-      [{}, 'an object'],
-      [[], 'a list'],
-      [Symbol('x'), 'a symbol'],
-      [5n, '5'],
-    ]) {
-      assert.match(
-        refused({ reduce: value }),
-        new RegExp(`\`reduce\` must be a function, and is ${got}$`),
-      )
+    for (const [value, got] of [[{}, 'an object'], [[], 'a list'], [Symbol('x'), 'a symbol'], [5n, '5']]) {
+      assert.match(refused({ reduce: value }), new RegExp(`\`reduce\` must be a function, and is ${got}$`))
     }
     assert.match(refused({ methods: () => {} }), /`methods` must be an object, and is a function$/)
-    assert.match(
-      refused({ methods: { fine() {}, wrong: [] } }),
-      /`methods.wrong` must be a function, and is a list$/,
-    )
+    assert.match(refused({ methods: { fine() {}, wrong: [] } }), /`methods.wrong` must be a function, and is a list$/)
     assert.match(refused({ migrate: 'x' }), /`migrate` must be a function, and is "x"$/)
     for (const fine of [undefined, null, () => {}]) make({ migrate: fine })
   })
 
   it('reach the core as plain values, with the keys that it knows', () => {
     const { core } = make({
-      members: ['a', 'b'],
-      clusterSize: null,
-      electionTimeout: { min: 1, max: 2 },
-      durability: 'strict',
+      members: ['a', 'b'], clusterSize: null, electionTimeout: { min: 1, max: 2 }, durability: 'strict',
       channel: { name: 'memory', channel: 'x', token: () => {} },
     })
     const { options } = core
@@ -208,34 +135,17 @@ describe('options', () => {
     assert.equal(options.clusterSize, null)
     assert.deepEqual(options.electionTimeout, { min: 1, max: 2 })
     assert.equal(options.durability, 'strict')
-    assert.deepEqual(Object.keys(options.channel), [
-      'name',
-      'channel',
-      'url',
-      'room',
-      'channelName',
-      'connectionString',
-      'host',
-    ])
+    assert.deepEqual(Object.keys(options.channel), ['name', 'channel', 'url', 'room', 'channelName', 'connectionString', 'host'])
     assert.equal(options.channel.channel, 'x')
     assert.ok(!('methods' in options) && !('reduce' in options))
     assert.equal(core.hidden, false)
     assert.equal(make({}, { hidden: () => true }).core.hidden, true)
     assert.match(refused({ version: 5n }), /`version` must not be a bigint$/)
-    assert.match(
-      refused({ electionTimeout: { min() {} } }),
-      /`electionTimeout.min` must not be a function$/,
-    )
+    assert.match(refused({ electionTimeout: { min() {} } }), /`electionTimeout.min` must not be a function$/)
   })
 
   it('that nobody knows are refused, and only those', () => {
-    make({
-      serialize: (x) => x,
-      deserialize: (x) => x,
-      migrate: (x) => x,
-      maxVoters: 3,
-      wether: undefined,
-    })
+    make({ serialize: (x) => x, deserialize: (x) => x, migrate: (x) => x, maxVoters: 3, wether: undefined })
     assert.match(refused({ wether: 1 }), /no option `wether`/)
     assert.match(refused({ toString: 2 }), /no option `toString`/)
     assert.match(refused({ electionTimeout: { mni: 1 } }), /`electionTimeout` has no option `mni`/)
@@ -246,14 +156,9 @@ describe('options', () => {
     const warnings = []
     console.warn = (text) => warnings.push(text)
     const append = (state, item) => ({ items: [...(state?.items ?? []), item] })
-    const push = (state, item) =>
-      state ? { ...state, length: state.items.push(item) } : { items: [], length: 0 }
-    const wrong =
-      'conflux: the reducer mutated the previous state, with the action 1: it must return a new object, or React and other subscribers see no change'
-    for (const [reduce, expected] of [
-      [append, []],
-      [push, [wrong]],
-    ]) {
+    const push = (state, item) => (state ? { ...state, length: state.items.push(item) } : { items: [], length: 0 })
+    const wrong = 'conflux: the reducer mutated the previous state, with the action 1: it must return a new object, or React and other subscribers see no change'
+    for (const [reduce, expected] of [[append, []], [push, [wrong]]]) {
       const { hooks } = make({ reduce }).core
       let state = hooks.reduce(undefined, 'null')
       for (let i = 0; i < 5; i++) state = hooks.reduce(state, '1')
@@ -270,11 +175,7 @@ describe('options', () => {
     saved = 0
     for (let i = 0; i < 5; i++) state = grows.reduce(state, '10001')
     // Each new state is serialized once, to see whether JSON can carry it.
-    assert.deepEqual(
-      [warnings, saved],
-      [[], 5 + 1],
-      'a large state is not checked, whether loaded or grown here',
-    )
+    assert.deepEqual([warnings, saved], [[], 5 + 1], 'a large state is not checked, whether loaded or grown here')
   })
 
   it('may have a method or a reducer that throws: the error of a perform then has it as its cause', async () => {
@@ -287,51 +188,29 @@ describe('options', () => {
     const { hooks } = core
     for (const run of [() => hooks.judge('throws', '[]'), () => hooks.reduce([], '1')]) {
       assert.throws(run, thrown)
-      for (const [message, cause] of [
-        ['no such thing', thrown],
-        ['something else', undefined],
-      ]) {
+      for (const [message, cause] of [['no such thing', thrown], ['something else', undefined]]) {
         const performed = node.perform('throws')
         const [, ticket] = core.calls.findLast(([name]) => name === 'perform')
         hooks.failed(ticket, 'METHOD_FAILED', message)
-        await assert.rejects(
-          performed,
-          (error) => error.code === 'METHOD_FAILED' && error.cause === cause,
-        )
+        await assert.rejects(performed, (error) => error.code === 'METHOD_FAILED' && error.cause === cause)
       }
     }
   })
 
   it('for the state come in pairs', () => {
     const nothing = [undefined, null]
-    for (const serialize of nothing)
-      for (const deserialize of nothing) make({ serialize, deserialize })
+    for (const serialize of nothing) for (const deserialize of nothing) make({ serialize, deserialize })
     for (const one of nothing) {
-      assert.match(
-        refused({ serialize: (x) => x, deserialize: one }),
-        /`deserialize` is required: `serialize` and `deserialize` must be set together$/,
-      )
+      assert.match(refused({ serialize: (x) => x, deserialize: one }), /`deserialize` is required: `serialize` and `deserialize` must be set together$/)
       assert.match(refused({ serialize: one, deserialize: (x) => x }), /`serialize` is required/)
     }
-    assert.match(
-      refused({ serialize: 5, deserialize: (x) => x }),
-      /`serialize` must be a function, and is 5$/,
-    )
+    assert.match(refused({ serialize: 5, deserialize: (x) => x }), /`serialize` must be a function, and is 5$/)
   })
 
   it('of a reducer without a proper first state are refused, and a rejection of it is nobody’s', async () => {
-    assert.match(
-      refused({ reduce: () => undefined }),
-      /^REDUCER_FAILED: the reducer returned nothing/,
-    )
-    assert.match(
-      refused({ reduce: () => Promise.reject(new Error('late')) }),
-      /^REDUCER_FAILED: .*must be synchronous/,
-    )
-    assert.match(
-      refused({ reduce: () => new Map() }),
-      /^NOT_JSON: the state is a Map, .*: add `serialize` and `deserialize`/,
-    )
+    assert.match(refused({ reduce: () => undefined }), /^REDUCER_FAILED: the reducer returned nothing/)
+    assert.match(refused({ reduce: () => Promise.reject(new Error('late')) }), /^REDUCER_FAILED: .*must be synchronous/)
+    assert.match(refused({ reduce: () => new Map() }), /^NOT_JSON: the state is a Map, .*: add `serialize` and `deserialize`/)
     assert.deepEqual(make({ reduce: () => null }).node.getState(), null)
     await turn()
   })
@@ -340,10 +219,8 @@ describe('options', () => {
     const made = []
     const platform = {
       missing: () => undefined,
-      tabs: (options) =>
-        made.push(['tabs', options.cluster]) && { close() {}, destroyed: new Promise(() => {}) },
-      files: (options) =>
-        made.push(['files', options.storage.path]) && { read() {}, close: async () => {} },
+      tabs: (options) => made.push(['tabs', options.cluster]) && { close() {}, destroyed: new Promise(() => {}) },
+      files: (options) => made.push(['files', options.storage.path]) && { read() {}, close: async () => {} },
       watchPage: (core, suspends) => made.push(['page', suspends]) && { wake() {}, end() {} },
     }
     const stores = (options) => {
@@ -353,29 +230,17 @@ describe('options', () => {
     const channel = { name: 'broadcast' }
     const elastic = { channel, cluster: 'c', clusterSize: undefined }
     assert.deepEqual(stores(elastic), ['tabs c', 'page true'])
-    assert.deepEqual(stores({ ...elastic, clusterSize: null, members: null }), [
-      'tabs c',
-      'page true',
-    ])
+    assert.deepEqual(stores({ ...elastic, clusterSize: null, members: null }), ['tabs c', 'page true'])
     assert.deepEqual(stores({ ...elastic, members: ['a'], storage: 'memory' }), ['page false'])
     assert.deepEqual(stores({ ...elastic, clusterSize: 1 }), ['page false'])
     assert.deepEqual(stores({ clusterSize: undefined }), ['page false'], 'another channel')
     assert.deepEqual(stores({ storage: { name: 'file', path: 'p' } }), ['files p', 'page false'])
     assert.deepEqual(stores({ storage: { name: 'memory' } }), ['page false'])
     const lacking = { ...platform, missing: () => 'a page' }
-    assert.match(
-      refused(elastic, lacking),
-      /^UNSUPPORTED: without `clusterSize` .*, which needs a page: set a `clusterSize`$/,
-    )
+    assert.match(refused(elastic, lacking), /^UNSUPPORTED: without `clusterSize` .*, which needs a page: set a `clusterSize`$/)
     make({ ...elastic, clusterSize: 1 }, lacking)
-    assert.match(
-      refused({ storage: { name: 'file', path: 'p' } }),
-      /^UNSUPPORTED: the storage `file` is for Node\.js/,
-    )
-    assert.match(
-      refused({ channel: { name: 'redis' } }),
-      /^UNSUPPORTED: the channel `redis` is for Node\.js/,
-    )
+    assert.match(refused({ storage: { name: 'file', path: 'p' } }), /^UNSUPPORTED: the storage `file` is for Node\.js/)
+    assert.match(refused({ channel: { name: 'redis' } }), /^UNSUPPORTED: the channel `redis` is for Node\.js/)
     make({ storage: { name: 'memory' } })
   })
 
@@ -384,18 +249,8 @@ describe('options', () => {
     for (const nothing of [undefined, null]) {
       assert.match(refused({ channel: { ...own, send: nothing } }), /`channel.send` is required$/)
     }
-    assert.match(
-      refused({ channel: { ...own, broadcast: 1 } }),
-      /`channel.broadcast` must be a function, and is 1$/,
-    )
-    for (const channel of [
-      undefined,
-      null,
-      {},
-      { name: 7 },
-      { name: 'toString' },
-      { name: 'pigeon' },
-    ]) {
+    assert.match(refused({ channel: { ...own, broadcast: 1 } }), /`channel.broadcast` must be a function, and is 1$/)
+    for (const channel of [undefined, null, {}, { name: 7 }, { name: 'toString' }, { name: 'pigeon' }]) {
       assert.equal(make({ channel }).core.transport, undefined, 'the core says what is wrong')
     }
   })
@@ -408,26 +263,17 @@ describe('a channel', () => {
     const own = {
       name: 'custom',
       connect: (...args) => (connected = args),
-      disconnect: () => calls.push('disconnect'),
-      send() {},
-      broadcast() {},
+      disconnect: () => calls.push('disconnect'), send() {}, broadcast() {},
     }
     const { core } = make({ channel: own })
     const { transport } = core
-    for (const name of ['listen', 'unlisten', 'pause', 'resume'])
-      assert.equal(transport[name](), undefined)
+    for (const name of ['listen', 'unlisten', 'pause', 'resume']) assert.equal(transport[name](), undefined)
     transport.connect('a', 'room')
     const [id, receive, changed] = connected
     assert.equal(id, 'a')
     receive(Uint8Array.of(1))
     changed()
-    assert.deepEqual(
-      core.heard().map(([name, data]) => [name, data && [...data]]),
-      [
-        ['receive', [1]],
-        ['changed', undefined],
-      ],
-    )
+    assert.deepEqual(core.heard().map(([name, data]) => [name, data && [...data]]), [['receive', [1]], ['changed', undefined]])
     core.hooks.notice('closed')
     receive(Uint8Array.of(2))
     changed()
@@ -436,13 +282,8 @@ describe('a channel', () => {
 
   it('is disconnected once, and does nothing afterwards', () => {
     const calls = []
-    const functions = ['connect', 'disconnect', 'send', 'broadcast'].map((name) => [
-      name,
-      () => calls.push(name),
-    ])
-    const { transport } = make({
-      channel: { name: 'custom', ...Object.fromEntries(functions) },
-    }).core
+    const functions = ['connect', 'disconnect', 'send', 'broadcast'].map((name) => [name, () => calls.push(name)])
+    const { transport } = make({ channel: { name: 'custom', ...Object.fromEntries(functions) } }).core
     const all = ['send', 'broadcast', 'disconnect']
     for (const name of [...all, ...all]) transport[name]('b', Uint8Array.of(1))
     assert.deepEqual(calls, all)
@@ -457,9 +298,7 @@ describe('a channel', () => {
 
       close() {}
     }
-    const { node, core } = make({
-      channel: { name: 'websocket', url: 'ws://relay/ws', room: 'r', WebSocket },
-    })
+    const { node, core } = make({ channel: { name: 'websocket', url: 'ws://relay/ws', room: 'r', WebSocket } })
     const errors = []
     node.on('error', ({ code }) => errors.push(code))
     core.broken = (...args) => errors.push(args)
@@ -504,56 +343,28 @@ describe('what JSON cannot carry', () => {
   cycle.self = [cycle]
   const odd = Object.create(Object.create(Object.create(null)))
   const wrong = [
-    [undefined, ' is undefined'],
-    [() => {}, ' is a function'],
-    [Symbol('x'), ' is a symbol'],
-    [5n, ' is a bigint'],
-    [NaN, ' is NaN'],
-    [Infinity, ' is Infinity'],
-    [-Infinity, ' is -Infinity'],
-    [Promise.resolve(), ' is a Promise'],
-    [{ then() {} }, ' is a Promise'],
-    [new Point(), ' is a Point'],
-    [new Map(), ' is a Map'],
-    [odd, ' is a class instance'],
-    [cycle, '.self[0] is a circular reference'],
-    [{ a: [0, { b: NaN }] }, '.a[1].b is NaN'],
-    [[1, , 2], '[1] is undefined'],
+    [undefined, ' is undefined'], [() => {}, ' is a function'], [Symbol('x'), ' is a symbol'], [5n, ' is a bigint'],
+    [NaN, ' is NaN'], [Infinity, ' is Infinity'], [-Infinity, ' is -Infinity'],
+    [Promise.resolve(), ' is a Promise'], [{ then() {} }, ' is a Promise'], [new Point(), ' is a Point'], [new Map(), ' is a Map'],
+    [odd, ' is a class instance'], [cycle, '.self[0] is a circular reference'],
+    [{ a: [0, { b: NaN }] }, '.a[1].b is NaN'], [[1, , 2], '[1] is undefined'],
   ]
   const shared = { x: 1 }
   const right = [
-    null,
-    true,
-    '',
-    0,
-    -0,
-    1.5,
-    [],
-    {},
-    { a: undefined },
-    Object.assign(Object.create(null), { a: 1 }),
-    [shared, shared],
-    { a: shared, b: [shared] },
-    { then: 5 },
-    { then: null },
+    null, true, '', 0, -0, 1.5, [], {}, { a: undefined }, Object.assign(Object.create(null), { a: 1 }), [shared, shared],
+    { a: shared, b: [shared] }, { then: 5 }, { then: null },
   ]
 
   it('is refused as an argument, with its path', async () => {
     const { node, core } = make()
     for (const [value, what] of wrong) {
       if (value === undefined) continue
-      await assert.rejects(node.perform('append', [value]), {
-        code: 'NOT_JSON',
-        message: `\`append\`: arguments[0]${what}, which is not JSON-serializable`,
-      })
+      await assert.rejects(node.perform('append', [value]), { code: 'NOT_JSON', message: `\`append\`: arguments[0]${what}, which is not JSON-serializable` })
     }
     assert.deepEqual(core.heard(), [])
     for (const value of right) {
       node.perform('append', [value])
-      assert.deepEqual(
-        core.heard().map(([, , name, args]) => [name, args]),
-        [['append', JSON.stringify([value])]],
-      )
+      assert.deepEqual(core.heard().map(([, , name, args]) => [name, args]), [['append', JSON.stringify([value])]])
     }
   })
 
@@ -561,16 +372,11 @@ describe('what JSON cannot carry', () => {
     let action
     const { hooks } = make({ methods: { give: () => action } })
     for ([action] of wrong) {
-      if (action === undefined || action instanceof Promise || typeof action?.then === 'function')
-        continue
+      if (action === undefined || action instanceof Promise || typeof action?.then === 'function') continue
       const [, what] = wrong.find(([value]) => Object.is(value, action))
-      assert.throws(() => hooks.judge('give', '[]'), {
-        code: 'NOT_JSON',
-        message: `\`give\`: action${what}, which is not JSON-serializable`,
-      })
+      assert.throws(() => hooks.judge('give', '[]'), { code: 'NOT_JSON', message: `\`give\`: action${what}, which is not JSON-serializable` })
     }
-    for (action of right)
-      if (action !== null) assert.equal(hooks.judge('give', '[]'), JSON.stringify(action))
+    for (action of right) if (action !== null) assert.equal(hooks.judge('give', '[]'), JSON.stringify(action))
   })
 
   it('is refused as a state, where it would come back as something else, too; each object is looked at once', () => {
@@ -580,21 +386,15 @@ describe('what JSON cannot carry', () => {
       assert.throws(() => hooks.check(state), { code: 'NOT_JSON', message })
     }
     let reads = 0
-    const part = {
-      get value() {
-        return ++reads
-      },
-    }
+    const part = { get value() { return ++reads } }
     for (const state of [[part], [part, 1], { part }]) hooks.check(state)
     assert.equal(reads, 1)
   })
 
   it('is found in a list of which most items are those of before, wherever one is inserted, removed or replaced', () => {
     let seed = 1
-    const random = (below) =>
-      Math.floor(((seed = (seed * 48271) % 2147483647) / 2147483647) * below)
-    const fresh = () =>
-      [{ a: 1 }, { a: undefined, b: -0 }, 'text', 0, -0, null, false, [-0]][random(8)]
+    const random = (below) => Math.floor(((seed = (seed * 48271) % 2147483647) / 2147483647) * below)
+    const fresh = () => [{ a: 1 }, { a: undefined, b: -0 }, 'text', 0, -0, null, false, [-0]][random(8)]
     let next = [{ x: 1 }, 'a', 0]
     const { hooks } = make({ reduce: () => next })
     let state = hooks.reduce(undefined, 'null')
@@ -602,24 +402,15 @@ describe('what JSON cannot carry', () => {
       const at = random(state.length + 1)
       const items = Array.from({ length: state.length > 30 ? 0 : random(3) }, fresh)
       const isWrong = random(20) === 0
-      next = [
-        ...state.slice(0, at),
-        ...items,
-        ...(isWrong ? [NaN] : []),
-        ...state.slice(at + random(3)),
-      ]
+      next = [...state.slice(0, at), ...items, ...(isWrong ? [NaN] : []), ...state.slice(at + random(3))]
       const settled = hooks.reduce(state, 'null')
       if (isWrong) {
-        assert.throws(() => hooks.check(settled), {
-          code: 'NOT_JSON',
-          message: new RegExp(`^the state\\[${at + items.length}\\] is NaN`),
-        })
+        assert.throws(() => hooks.check(settled), { code: 'NOT_JSON', message: new RegExp(`^the state\\[${at + items.length}\\] is NaN`) })
         continue
       }
       hooks.check(settled)
       assert.deepEqual(settled, JSON.parse(JSON.stringify(next)), `step ${step}`)
-      for (const [i, item] of state.slice(0, at).entries())
-        assert.equal(settled[i], item, 'the same object')
+      for (const [i, item] of state.slice(0, at).entries()) assert.equal(settled[i], item, 'the same object')
       state = settled
     }
   })
@@ -640,17 +431,11 @@ describe('a state', () => {
 
   it('with functions of one’s own is compared when it is loaded first, unless an older version has made it', () => {
     const serialize = (map) => [...map]
-    const good = {
-      reduce: (state) => state ?? new Map(),
-      serialize,
-      deserialize: (list) => new Map(list),
-    }
+    const good = { reduce: (state) => state ?? new Map(), serialize, deserialize: (list) => new Map(list) }
     const { hooks } = make(good)
     assert.equal(Buffer.from(hooks.save(new Map([['a', 1]]))).toString(), '[["a",1]]')
     hooks.check(new Map([['a', 1]]))
-    assert.throws(() => hooks.check(new Map([['a', NaN]])), {
-      message: /^what `serialize` returned\[0\]\[1\] is NaN, which is not JSON-serializable$/,
-    })
+    assert.throws(() => hooks.check(new Map([['a', NaN]])), { message: /^what `serialize` returned\[0\]\[1\] is NaN, which is not JSON-serializable$/ })
     assert.deepEqual(hooks.load('[["a",1]]', false), new Map([['a', 1]]))
     let calls = 0
     const counting = make({ ...good, serialize: (map) => ++calls && [...map] })
@@ -661,28 +446,17 @@ describe('a state', () => {
     assert.equal(calls, 1)
     const lossy = make({ ...good, deserialize: () => new Map() })
     lossy.hooks.load('[["a",1]]', true)
-    assert.throws(() => lossy.hooks.load('[["a",1]]', false), {
-      code: 'CANNOT_LOAD',
-      message: /serialized again/,
-    })
+    assert.throws(() => lossy.hooks.load('[["a",1]]', false), { code: 'CANNOT_LOAD', message: /serialized again/ })
     assert.throws(() => lossy.hooks.load('[["a",1]]', false), { code: 'CANNOT_LOAD' })
   })
 
   it('of an older version is migrated', async () => {
     const { hooks } = make({ migrate: (state, from) => ({ ...state, from }) })
     assert.equal(hooks.migrate({ a: 1 }, 3), '{"a":1,"from":3}')
-    assert.throws(() => make().hooks.migrate({}, 3), {
-      code: 'MIGRATION_FAILED',
-      message: /no `migrate` for a state of version 3/,
-    })
-    assert.throws(() => make({ migrate: () => new Map() }).hooks.migrate({}, 3), {
-      code: 'NOT_JSON',
-    })
+    assert.throws(() => make().hooks.migrate({}, 3), { code: 'MIGRATION_FAILED', message: /no `migrate` for a state of version 3/ })
+    assert.throws(() => make({ migrate: () => new Map() }).hooks.migrate({}, 3), { code: 'NOT_JSON' })
     const late = make({ migrate: () => Promise.reject(new Error('late')) })
-    assert.throws(() => late.hooks.migrate({}, 3), {
-      code: 'MIGRATION_FAILED',
-      message: /must be synchronous/,
-    })
+    assert.throws(() => late.hooks.migrate({}, 3), { code: 'MIGRATION_FAILED', message: /must be synchronous/ })
     await turn()
   })
 })
@@ -707,8 +481,7 @@ describe('a method', () => {
     assert.equal(hooks.judge('no', '[]'), undefined)
     assert.throws(() => hooks.judge('fails', '[]'), { name: 'TypeError', message: 'no' })
     assert.throws(() => hooks.judge('later', '[]'), { code: 'ASYNC_METHOD' })
-    for (const name of ['unknown', 'toString'])
-      assert.throws(() => hooks.judge(name, '[]'), { code: 'UNKNOWN_METHOD' })
+    for (const name of ['unknown', 'toString']) assert.throws(() => hooks.judge(name, '[]'), { code: 'UNKNOWN_METHOD' })
     await turn()
   })
 
@@ -730,32 +503,15 @@ describe('perform and read', () => {
       const [what, , name, list, limit] = last(core)
       return [what, name, list, limit ?? undefined]
     }
-    assert.deepEqual(asks('append', ['x', undefined, { a: undefined }]), [
-      'perform',
-      'append',
-      '["x",null,{}] \t ',
-      undefined,
-    ])
-    for (const nothing of [[], [undefined], [null]])
-      assert.deepEqual(asks('append', ...nothing), ['perform', 'append', '[]', undefined])
-    for (const [timeout, limit] of [
-      [0, 0],
-      [5, 5],
-      [-1, undefined],
-      [Infinity, undefined],
-      [NaN, undefined],
-      [null, undefined],
-      [undefined, undefined],
-    ]) {
+    assert.deepEqual(asks('append', ['x', undefined, { a: undefined }]), ['perform', 'append', '["x",null,{}] \t ', undefined])
+    for (const nothing of [[], [undefined], [null]]) assert.deepEqual(asks('append', ...nothing), ['perform', 'append', '[]', undefined])
+    for (const [timeout, limit] of [[0, 0], [5, 5], [-1, undefined], [Infinity, undefined], [NaN, undefined], [null, undefined], [undefined, undefined]]) {
       assert.deepEqual(asks('append', [], timeout), ['perform', 'append', '[]', limit])
     }
     assert.deepEqual(asks('append', 7), ['perform', 'append', '[]', 7])
     node.read()
     node.read()
-    assert.deepEqual(
-      core.heard().map(([what]) => what),
-      ['read', 'read'],
-    )
+    assert.deepEqual(core.heard().map(([what]) => what), ['read', 'read'])
     const tickets = [1, 2, 3].map(() => node.perform('append') && last(core)[1])
     assert.equal(new Set(tickets).size, 3)
   })
@@ -763,26 +519,17 @@ describe('perform and read', () => {
   it('reject what makes no sense, and ask the core nothing', async () => {
     const { node, core } = make()
     for (const [args, message] of [
-      [[7], "perform() expects a method's name, and got 7"],
+      [[7], 'perform() expects a method\'s name, and got 7'],
       [['append', {}], 'perform() expects a list of arguments, and got an object'],
       [['append', 'x'], 'perform() expects a list of arguments, and got "x"'],
       [['append', [], 'soon'], 'perform() expects a timeout in ms, and got "soon"'],
       [['append', [], { timeout: {} }], 'perform() expects a timeout in ms, and got an object'],
-      [
-        ['append', [], { optimistic: 1 }],
-        'perform() expects `optimistic` to be true or false, and got 1',
-      ],
-      [
-        ['append', [], { timout: 5 }],
-        'perform() has no option `timout`; it has timeout, optimistic, latest, combine, sendAs, onPredict',
-      ],
+      [['append', [], { optimistic: 1 }], 'perform() expects `optimistic` to be true or false, and got 1'],
+      [['append', [], { timout: 5 }], 'perform() has no option `timout`; it has timeout, optimistic, latest, combine, sendAs, onPredict'],
     ]) {
       await assert.rejects(node.perform(...args), { code: 'INVALID_ARGUMENT', message })
       const told = await new Promise((resolve) => {
-        assert.equal(
-          node.perform(...args, (...result) => resolve(result)),
-          undefined,
-        )
+        assert.equal(node.perform(...args, (...result) => resolve(result)), undefined)
       })
       assert.deepEqual([told.length, told[0].code], [1, 'INVALID_ARGUMENT'])
     }
@@ -824,10 +571,7 @@ describe('perform and read', () => {
     hooks.action(tickets[0], '"y"')
     hooks.nothing(tickets[1])
     hooks.failed(tickets[2], 'CODE', 'words')
-    assert.deepEqual(
-      calls.map((args) => args.map((arg) => arg?.code ?? arg)),
-      [[null, 'x'], [null], ['CODE']],
-    )
+    assert.deepEqual(calls.map((args) => args.map((arg) => arg?.code ?? arg)), [[null, 'x'], [null], ['CODE']])
   })
 })
 
@@ -842,31 +586,18 @@ describe('listeners', () => {
       hooks.notice(...notice)
       return heard.splice(0)
     }
-    assert.deepEqual(of('status'), [
-      ['leader', 'a'],
-      ['members', ['a']],
-      ['status', core.now],
-    ])
+    assert.deepEqual(of('status'), [['leader', 'a'], ['members', ['a']], ['status', core.now]])
     assert.deepEqual(of('status'), [], 'nothing has changed')
     core.now = { ...core.now, leaderId: null }
-    assert.deepEqual(of('status'), [
-      ['leader', null],
-      ['status', core.now],
-    ])
+    assert.deepEqual(of('status'), [['leader', null], ['status', core.now]])
     core.now = { ...core.now, members: ['a', 'b'] }
-    assert.deepEqual(of('status'), [
-      ['members', ['a', 'b']],
-      ['status', core.now],
-    ])
+    assert.deepEqual(of('status'), [['members', ['a', 'b']], ['status', core.now]])
     core.now = { ...core.now, commitIndex: 7, pending: 3, counters: { framesSent: 5 } }
     assert.deepEqual(of('status'), [], 'this changes all the time')
     assert.deepEqual(of('outdated', '4'), [['outdated', 4]])
     core.now = { ...core.now, phase: 'refused' }
     const [[event, error], ...rest] = of('error', 'CODE', 'words')
-    assert.deepEqual(
-      [event, error.code, error.message, rest],
-      ['error', 'CODE', 'words', [['status', core.now]]],
-    )
+    assert.deepEqual([event, error.code, error.message, rest], ['error', 'CODE', 'words', [['status', core.now]]])
     hooks.diverged(7, undefined, 'CODE', 'words')
     hooks.diverged(8, '{"a":1}', 'CODE', 'words')
     assert.deepEqual(heard.splice(0), [
@@ -878,18 +609,10 @@ describe('listeners', () => {
   it('are asked for by name, with a function', () => {
     const { node } = make()
     assert.throws(() => node.on('weather', () => {}), {
-      code: 'INVALID_ARGUMENT',
-      message:
-        'on() accepts the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending and rejected, and got "weather"',
+      code: 'INVALID_ARGUMENT', message: 'on() accepts the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending and rejected, and got "weather"',
     })
-    assert.throws(() => node.on('status', 5), {
-      code: 'INVALID_ARGUMENT',
-      message: 'on() expects a function, and got 5',
-    })
-    assert.throws(() => node.subscribe(null), {
-      code: 'INVALID_ARGUMENT',
-      message: 'subscribe() expects a function, and got nothing',
-    })
+    assert.throws(() => node.on('status', 5), { code: 'INVALID_ARGUMENT', message: 'on() expects a function, and got 5' })
+    assert.throws(() => node.subscribe(null), { code: 'INVALID_ARGUMENT', message: 'subscribe() expects a function, and got nothing' })
   })
 
   it('of commits make the core tell of them, as long as there is one', () => {
@@ -904,23 +627,9 @@ describe('listeners', () => {
     hooks.entry(8, 2, undefined, undefined, undefined)
     stops[1]()
     hooks.entry(9, 2, 'a', undefined, '"y"')
-    const x = {
-      index: 7,
-      term: 2,
-      nodeId: 'a',
-      performer: { id: 'a', name: 'Ann' },
-      isOwn: false,
-      action: 'x',
-    }
-    assert.deepEqual(heard, [
-      [1, x],
-      [2, x],
-      [2, { index: 8, term: 2, nodeId: null, performer: null, isOwn: false }],
-    ])
-    assert.deepEqual(
-      core.heard(),
-      [true, true, true, true, false].map((on) => ['watch', on]),
-    )
+    const x = { index: 7, term: 2, nodeId: 'a', performer: { id: 'a', name: 'Ann' }, isOwn: false, action: 'x' }
+    assert.deepEqual(heard, [[1, x], [2, x], [2, { index: 8, term: 2, nodeId: null, performer: null, isOwn: false }]])
+    assert.deepEqual(core.heard(), [true, true, true, true, false].map((on) => ['watch', on]))
   })
 
   it('that throw disturb nobody, and are reported as the platform reports errors', () => {
@@ -935,28 +644,17 @@ describe('listeners', () => {
     hooks.committed()
     globalThis.reportError = (thrown) => reported.push(['reportError', thrown.message])
     hooks.committed()
-    assert.deepEqual(
-      [called, reported],
-      [
-        2,
-        [
-          ['console', 'from a subscriber'],
-          ['reportError', 'from a subscriber'],
-        ],
-      ],
-    )
+    assert.deepEqual([called, reported], [2, [['console', 'from a subscriber'], ['reportError', 'from a subscriber']]])
   })
 
   it('of states are called in order, and not any more once they were removed', () => {
     const { node, hooks } = make()
     const calls = []
     const stops = []
-    stops.push(
-      node.subscribe(() => {
-        calls.push(0)
-        stops[1]()
-      }),
-    )
+    stops.push(node.subscribe(() => {
+      calls.push(0)
+      stops[1]()
+    }))
     stops.push(node.subscribe(() => calls.push(1)))
     stops.push(node.subscribe(() => calls.push(2)))
     hooks.notice('state')
@@ -988,10 +686,7 @@ describe('presence', () => {
     node.on('presence', () => {})
     assert.deepEqual(core.heard(), [['present', '']], 'once')
     for (const value of [{ x: 1 }, 0, '', false, null, undefined]) node.presence.set(value)
-    assert.deepEqual(
-      core.heard().map(([, json]) => json),
-      ['{"x":1}', '0', '""', 'false', '', ''],
-    )
+    assert.deepEqual(core.heard().map(([, json]) => json), ['{"x":1}', '0', '""', 'false', '', ''])
     assert.throws(() => node.presence.set(() => {}), { code: 'NOT_JSON' })
     node.presence.set('x'.repeat(16_382))
     assert.throws(() => node.presence.set('x'.repeat(16_383)), { code: 'TOO_LARGE' })
@@ -1008,13 +703,7 @@ describe('presence', () => {
     hooks.presence('c', false, 'no JSON', false)
     const [me, b, c] = node.presence.all()
     assert.deepEqual(me, { id: '', value: 1, isOwn: true })
-    assert.deepEqual(
-      [b, c],
-      [
-        { id: 'b', value: 2, isOwn: false },
-        { id: 'c', value: null, isOwn: false },
-      ],
-    )
+    assert.deepEqual([b, c], [{ id: 'b', value: 2, isOwn: false }, { id: 'c', value: null, isOwn: false }])
     assert.deepEqual(news.splice(0), [{ joined: [me, b, c], changed: [], left: [] }])
     assert.equal(node.presence.all(), node.presence.all())
     // The own node has got its id.
@@ -1041,16 +730,9 @@ describe('simulate', () => {
     node.simulate({ isolated: true })
     node.simulate({ paused: false })
     node.simulate()
-    const asked = [
-      ['simulate', true, false],
-      ['simulate', true, true],
-      ['simulate', false, true],
-    ]
+    const asked = [['simulate', true, false], ['simulate', true, true], ['simulate', false, true]]
     assert.deepEqual(core.heard(), [...asked, asked[2]])
-    assert.deepEqual(
-      heard.map((status) => ['simulate', status.paused, status.isolated]),
-      asked,
-    )
+    assert.deepEqual(heard.map((status) => ['simulate', status.paused, status.isolated]), asked)
   })
 })
 
@@ -1102,17 +784,11 @@ describe('a page', () => {
     second.core.hooks.turn(false)
     await turn()
     assert.deepEqual([first.core.heard(), other.core.heard()], [[['close', undefined]], []])
-    assert.deepEqual(
-      second.core.heard(),
-      [],
-      'it waits until the locks and the storage of the first are free',
-    )
+    assert.deepEqual(second.core.heard(), [], 'it waits until the locks and the storage of the first are free')
     first.core.hooks.notice('closed')
     await turn()
     assert.deepEqual(second.core.heard(), [['turn', false]])
-    assert.deepEqual(told, [
-      'conflux: this page already has a node of `todo`, and the new one replaces it',
-    ])
+    assert.deepEqual(told, ['conflux: this page already has a node of `todo`, and the new one replaces it'])
     // A node that is closing already, as a module that is replaced may ask of it, is only waited for.
     second.node.close()
     second.core.heard()
@@ -1136,10 +812,7 @@ describe('the end of a node', () => {
     node.subscribe(() => notified++)
     const closing = node.close()
     let called = 0
-    assert.equal(
-      node.close(() => called++),
-      undefined,
-    )
+    assert.equal(node.close(() => called++), undefined)
     assert.equal(node.close(), closing)
     assert.deepEqual(core.heard(), [['close', undefined]])
     hooks.committed()
@@ -1166,10 +839,7 @@ describe('the end of a node', () => {
     assert.deepEqual(core.heard(), [['close', undefined]])
     hooks.notice('closed')
     core.committed = core.ahead = core.now = 'freed'
-    assert.deepEqual(
-      [node.getState(), node.getProvisionalState(), node.status()],
-      [['x'], ['x', 'y'], end],
-    )
+    assert.deepEqual([node.getState(), node.getProvisionalState(), node.status()], [['x'], ['x', 'y'], end])
     await assert.rejects(node.perform('append'), { code: 'CLOSED' })
     await assert.rejects(node.read(), { code: 'CLOSED' })
     node.on('commit', () => {})()
@@ -1197,10 +867,7 @@ describe('the end of a node', () => {
     elastic.hooks.notice('closed')
     assert.deepEqual(ended, ['page', 'tabs'])
     let release
-    const inFiles = make(
-      { storage: { name: 'file', path: 'p' } },
-      platform(() => new Promise((resolve) => (release = resolve))),
-    )
+    const inFiles = make({ storage: { name: 'file', path: 'p' } }, platform(() => new Promise((resolve) => (release = resolve))))
     let isClosed = false
     const closing = inFiles.node.close().then(() => {
       isClosed = true
@@ -1212,10 +879,7 @@ describe('the end of a node', () => {
     await closing
     const reported = []
     console.error = (thrown) => reported.push(thrown.message)
-    const broken = make(
-      { storage: { name: 'file', path: 'p' } },
-      platform(() => Promise.reject(new Error('no release'))),
-    )
+    const broken = make({ storage: { name: 'file', path: 'p' } }, platform(() => Promise.reject(new Error('no release'))))
     const end = broken.node.close()
     broken.hooks.notice('closed')
     await end
@@ -1230,17 +894,11 @@ describe('destroy', () => {
       settle = { resolve, reject }
     })
     const platform = { missing: () => undefined, tabs: () => ({ close() {}, destroyed }) }
-    return {
-      ...make({ clusterSize: undefined, channel: { name: 'broadcast' } }, platform),
-      ...settle,
-    }
+    return { ...make({ clusterSize: undefined, channel: { name: 'broadcast' } }, platform), ...settle }
   }
 
   it('is for clusters that store something', () => {
-    assert.throws(() => make().node.destroy(), {
-      code: 'UNSUPPORTED',
-      message: /browser storage, which this node does not use/,
-    })
+    assert.throws(() => make().node.destroy(), { code: 'UNSUPPORTED', message: /browser storage, which this node does not use/ })
   })
 
   it('resolves when everything is deleted and the node has closed, and is no error', async () => {
@@ -1285,10 +943,7 @@ describe('destroy', () => {
 describe('what storage reports', () => {
   it('is an error of the node', () => {
     const reports = []
-    const platform = {
-      missing: () => undefined,
-      tabs: (...args) => reports.push(args[2]) && { close() {}, destroyed: new Promise(() => {}) },
-    }
+    const platform = { missing: () => undefined, tabs: (...args) => reports.push(args[2]) && { close() {}, destroyed: new Promise(() => {}) } }
     const { node } = make({ clusterSize: undefined, channel: { name: 'broadcast' } }, platform)
     const errors = []
     node.on('error', ({ code, message }) => errors.push([code, message]))
@@ -1300,35 +955,20 @@ describe('what storage reports', () => {
 describe('the core’s questions', () => {
   it('go to storage, timers and itself', async () => {
     const asked = []
-    const note =
-      (what) =>
-      (...args) =>
-        asked.push([what, ...args])
+    const note = (what) => (...args) => asked.push([what, ...args])
     const platform = {
       missing: () => undefined,
-      tabs: () => ({
-        ask: note('ask'),
-        write: note('write'),
-        close() {},
-        destroyed: new Promise(() => {}),
-      }),
+      tabs: () => ({ ask: note('ask'), write: note('write'), close() {}, destroyed: new Promise(() => {}) }),
       files: () => ({ read() {}, replace: note('record'), close: async () => {} }),
       watchPage: () => ({ wake: note('wake'), end() {} }),
     }
-    const { core, hooks } = make(
-      { clusterSize: undefined, channel: { name: 'broadcast' } },
-      platform,
-    )
+    const { core, hooks } = make({ clusterSize: undefined, channel: { name: 'broadcast' } }, platform)
     hooks.ask('try', 1, 'a')
     hooks.write(1, 'a', 2)
     hooks.wake(50)
     make({ storage: { name: 'file', path: 'p' } }, platform).hooks.record(1, true, 'bytes')
     make().hooks.wake(50)
-    assert.deepEqual(asked, [
-      ['ask', 'try', 1, 'a'],
-      ['write', 1, 'a', 2],
-      ['wake', 50],
-    ])
+    assert.deepEqual(asked, [['ask', 'try', 1, 'a'], ['write', 1, 'a', 2], ['wake', 50]])
     hooks.turn(true)
     assert.deepEqual(core.heard(), [], 'not while it runs')
     await turn()
@@ -1352,27 +992,15 @@ describe('a crash of the core', () => {
     Core.last.state = trap('unreachable')
     assert.deepEqual(nodes[1].getState(), [])
     await assert.rejects(waits, { code: 'CRASHED' })
-    await assert.rejects(stays, {
-      code: 'CRASHED',
-      message:
-        /^the core has crashed \(unreachable\), which stopped all nodes in this page or process: reload the page/,
-    })
-    assert.deepEqual(
-      errors.map((list) => list.map(({ code, cause }) => [code, cause.message])),
-      [[['CRASHED', 'unreachable']], [['CRASHED', 'unreachable']]],
-    )
+    await assert.rejects(stays, { code: 'CRASHED', message: /^the core has crashed \(unreachable\), which stopped all nodes in this page or process: reload the page/ })
+    assert.deepEqual(errors.map((list) => list.map(({ code, cause }) => [code, cause.message])), [[['CRASHED', 'unreachable']], [['CRASHED', 'unreachable']]])
     // What the core said while it crashed, or says from its grave, is not passed on.
     Core.last.hooks.notice('error', 'OTHER', 'words')
     assert.equal(errors[1].length, 1)
     assert.throws(() => conflux({ ...good, id: 'c' }), { code: 'CRASHED' })
   })
 
-  for (const [thrown, words] of [
-    ['a word', 'a word'],
-    [undefined, 'unknown'],
-    [null, 'unknown'],
-    [new Error('told'), 'told'],
-  ]) {
+  for (const [thrown, words] of [['a word', 'a word'], [undefined, 'unknown'], [null, 'unknown'], [new Error('told'), 'told']]) {
     it(`may throw anything, such as ${thrown instanceof Error ? 'an error' : JSON.stringify(thrown)}`, async () => {
       const { node, core } = make()
       const errors = []
@@ -1422,13 +1050,7 @@ describe('a crash of the core', () => {
 
   it('when it is made disconnects the channel, and nothing that is sent from then on gets through', () => {
     const calls = []
-    const own = {
-      name: 'custom',
-      connect() {},
-      disconnect: () => calls.push('disconnect'),
-      send: () => calls.push('send'),
-      broadcast() {},
-    }
+    const own = { name: 'custom', connect() {}, disconnect: () => calls.push('disconnect'), send: () => calls.push('send'), broadcast() {} }
     let kept
     class Core {
       constructor(options, transport) {
@@ -1436,10 +1058,7 @@ describe('a crash of the core', () => {
         throw new WebAssembly.RuntimeError('unreachable')
       }
     }
-    assert.throws(
-      () => createConflux(() => Core, { missing: () => 'a browser' })({ ...good, channel: own }),
-      { code: 'CRASHED' },
-    )
+    assert.throws(() => createConflux(() => Core, { missing: () => 'a browser' })({ ...good, channel: own }), { code: 'CRASHED' })
     kept.send('b', Uint8Array.of(1))
     kept.disconnect()
     assert.deepEqual(calls, ['disconnect'])
@@ -1471,11 +1090,7 @@ describe('a crash of the core', () => {
         console.log(refs[0].deref() !== undefined, node.status().phase)
       })
       node.getState()`
-    const { stdout } = await promisify(execFile)(
-      process.execPath,
-      ['--expose-gc', '--input-type=module', '-e', program],
-      { timeout: 20_000 },
-    )
+    const { stdout } = await promisify(execFile)(process.execPath, ['--expose-gc', '--input-type=module', '-e', program], { timeout: 20_000 })
     assert.equal(stdout.trim(), 'true refused')
   })
 
@@ -1484,33 +1099,21 @@ describe('a crash of the core', () => {
     const platform = {
       missing: () => undefined,
       watchPage: () => ({ wake() {}, end: () => ended.push('page') }),
-      tabs: () => ({
-        close: () => ended.push('tabs'),
-        ask() {},
-        write() {},
-        destroyed: new Promise(() => {}),
-      }),
+      tabs: () => ({ close: () => ended.push('tabs'), ask() {}, write() {}, destroyed: new Promise(() => {}) }),
     }
-    const { node, core, hooks } = make(
-      { clusterSize: undefined, channel: { name: 'broadcast' } },
-      platform,
-    )
+    const { node, core, hooks } = make({ clusterSize: undefined, channel: { name: 'broadcast' } }, platform)
     const { transport } = core
     node.on('error', () => {})
     core.state = trap('unreachable')
     const destroyed = node.destroy()
     node.getState()
     assert.deepEqual(ended, ['page', 'tabs'])
-    for (const name of ['send', 'broadcast', 'listen', 'connect'])
-      assert.equal(transport[name]('x'), undefined)
+    for (const name of ['send', 'broadcast', 'listen', 'connect']) assert.equal(transport[name]('x'), undefined)
     assert.equal(hooks.judge('append', '[]'), undefined)
     assert.equal(hooks.save([1]), undefined)
     assert.equal('connected' in transport, false)
     const { phase, role, leaderId, connected } = node.status()
-    assert.deepEqual(
-      { phase, role, leaderId, connected },
-      { phase: 'refused', role: 'follower', leaderId: null, connected: false },
-    )
+    assert.deepEqual({ phase, role, leaderId, connected }, { phase: 'refused', role: 'follower', leaderId: null, connected: false })
     await assert.rejects(destroyed, { code: 'CRASHED' })
     await node.close()
     assert.equal(node.status().phase, 'closed')

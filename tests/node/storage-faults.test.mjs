@@ -9,9 +9,7 @@ import { methods, packageDir, reduce } from './support.mjs'
 import { modulesDir } from '../modules.mjs'
 
 const require = createRequire(pathToFileURL(path.join(packageDir, 'package.json')))
-const { CLUSTER_CHANNELS, createConflux } = await import(
-  pathToFileURL(path.join(modulesDir, 'shell.js'))
-)
+const { CLUSTER_CHANNELS, createConflux } = await import(pathToFileURL(path.join(modulesDir, 'shell.js')))
 const load = () => require(path.join(packageDir, 'conflux.cjs')).CoreNode
 
 const broken = () => {
@@ -32,19 +30,11 @@ describe('storage that throws', () => {
   it('stops a node on files with one error', async () => {
     const files = () => ({ read() {}, append: broken, replace: broken, place: 'a forest' })
     const node = createConflux(load, { missing: () => 'a browser', files })({
-      id: 'a',
-      clusterSize: 1,
-      channel: { name: 'memory', channel: 'fire' },
-      storage: { name: 'file', path: '/nowhere' },
-      methods,
-      reduce,
+      id: 'a', clusterSize: 1, channel: { name: 'memory', channel: 'fire' }, storage: { name: 'file', path: '/nowhere' }, methods, reduce,
     })
     assert.deepEqual(await outcomes(node), {
-      errors: [
-        'STORAGE_FAILED: storage in a forest cannot be written (the disk is on fire): fix the error and restart the node',
-      ],
-      codes: ['STORAGE_FAILED', 'STORAGE_FAILED'],
-      phase: 'closed',
+      errors: ['STORAGE_FAILED: storage in a forest cannot be written (the disk is on fire): fix the error and restart the node'],
+      codes: ['STORAGE_FAILED', 'STORAGE_FAILED'], phase: 'closed',
     })
   })
 
@@ -74,17 +64,9 @@ describe('storage that throws', () => {
       const platform = {
         missing: () => undefined,
         channels: CLUSTER_CHANNELS,
-        tabs: (options, core) => ({
-          ask: answering(core),
-          close() {},
-          destroyed: new Promise(() => {}),
-          ...tabs,
-        }),
+        tabs: (options, core) => ({ ask: answering(core), close() {}, destroyed: new Promise(() => {}), ...tabs }),
       }
-      const node = createConflux(
-        load,
-        platform,
-      )({ cluster: `fire-${what}`, channel: { name: 'broadcast' }, methods, reduce })
+      const node = createConflux(load, platform)({ cluster: `fire-${what}`, channel: { name: 'broadcast' }, methods, reduce })
       const errors = []
       const ends = Promise.allSettled([node.perform('append', ['x']), node.read()])
       await new Promise((resolve) => {
@@ -94,10 +76,7 @@ describe('storage that throws', () => {
       await new Promise((resolve) => setTimeout(resolve, 700))
       assert.equal(node.status().phase, 'forming')
       await node.close()
-      assert.deepEqual(
-        (await ends).map(({ reason }) => reason.code),
-        ['CLOSED', 'CLOSED'],
-      )
+      assert.deepEqual((await ends).map(({ reason }) => reason.code), ['CLOSED', 'CLOSED'])
       assert.equal(errors.length, 1, errors.join())
       assert.match(errors[0], /^STORAGE_FAILED: .*the disk is on fire.*keeps retrying/)
     })

@@ -14,16 +14,9 @@ import { modulesDir } from '../modules.mjs'
 
 const { worker, ports } = await bundle()
 const { outputFiles } = await esbuild.build({
-  stdin: {
-    contents: "export { withTabs as browser } from './sharedtabs.js'",
-    resolveDir: modulesDir,
-  },
-  bundle: true,
-  format: 'iife',
-  globalName: 'tabs',
-  write: false,
-  define: { 'import.meta.url': '"https://app.example/tabs.js"' },
-  logLevel: 'silent',
+  stdin: { contents: "export { withTabs as browser } from './sharedtabs.js'", resolveDir: modulesDir },
+  bundle: true, format: 'iife', globalName: 'tabs', write: false,
+  define: { 'import.meta.url': '"https://app.example/tabs.js"' }, logLevel: 'silent',
 })
 const script = { worker, ports, page: new vm.Script(outputFiles[0].text, { filename: 'tabs.js' }) }
 
@@ -32,20 +25,10 @@ let pages
 const site = () => {
   pages = 0
   world = new World(script, { seed: 1 })
-  const calm = {
-    loss: 0,
-    repeats: 0,
-    storage: 50,
-    lock: 40,
-    holdsFrozenRequests: false,
-    worker: 'works',
-    ports: 'work',
-    throttle: 1,
-  }
+  const calm = { loss: 0, repeats: 0, storage: 50, lock: 40, holdsFrozenRequests: false, worker: 'works', ports: 'work', throttle: 1 }
   Object.assign(world.conditions, calm)
   world.commits = []
-  world.storage.onCommit = (database, back) =>
-    world.commits.push([database.name, back.front.mode, back.front.durability])
+  world.storage.onCommit = (database, back) => world.commits.push([database.name, back.front.mode, back.front.durability])
 }
 afterEach(() => {
   const failure = world?.failure
@@ -71,13 +54,10 @@ const open = (options = {}) => {
     answer: (what, generation, node, value) => told.push([what, generation, node, value]),
     mergeEntries: (values) => values.flat(),
   }
-  const tabs = page.enter(() =>
-    browser.tabs({ cluster: 'c', ...options }, core, (...report) => reports.push(report)),
-  )
+  const tabs = page.enter(() => browser.tabs({ cluster: 'c', ...options }, core, (...report) => reports.push(report)))
   const plain = (value) => (value === undefined ? undefined : JSON.parse(JSON.stringify(value)))
   /** What the core was told since the last time. */
-  const heard = () =>
-    told.splice(0).map(([what, generation, node, value]) => [what, generation, node, plain(value)])
+  const heard = () => told.splice(0).map(([what, generation, node, value]) => [what, generation, node, plain(value)])
   const ask = async (...what) => {
     page.enter(() => tabs.ask(...what))
     await settle()
@@ -96,24 +76,15 @@ const values = (node) => {
   const value = (key) => (typeof log.get(key) === 'number' ? log.get(key) : [...log.get(key)])
   return [...log.keys()].sort((a, b) => a - b).map(value)
 }
-const databases = () =>
-  world.storage
-    .existing()
-    .map(({ name }) => name)
-    .sort()
-const close = (page, name) =>
-  world.storage.lose([...page.connections].find((one) => one.database.name === name))
+const databases = () => world.storage.existing().map(({ name }) => name).sort()
+const close = (page, name) => world.storage.lose([...page.connections].find((one) => one.database.name === name))
 
 /** Founds the cluster with the node `a` of incarnation 7. */
 const founded = async (options) => {
   const one = open(options)
   assert.deepEqual(await one.ask('read', 1, 'a'), [['registry', 1, 'a', undefined]])
-  assert.deepEqual(await one.ask('create', 1, 'a', [7, 'hard-1', ['e1']]), [
-    ['created', 1, 'a', undefined],
-  ])
-  assert.deepEqual(await one.ask('found', 1, 'a', 7), [
-    ['registry', 1, 'a', { incarnation: 7, nodes: ['a'] }],
-  ])
+  assert.deepEqual(await one.ask('create', 1, 'a', [7, 'hard-1', ['e1']]), [['created', 1, 'a', undefined]])
+  assert.deepEqual(await one.ask('found', 1, 'a', 7), [['registry', 1, 'a', { incarnation: 7, nodes: ['a'] }]])
   return one
 }
 
@@ -145,8 +116,7 @@ describe('a page that freezes without an event', () => {
       assert.notEqual(frozen.page.frozen, 'no')
       assert.deepEqual(frozen.heard(), [])
       assert.deepEqual(await other.ask('register', 1, 'c', 7), [['registered', 1, 'c', undefined]])
-      for (const node of ['a', 'b'])
-        assert.equal((await other.ask('load', 1, node))[0]?.[0], 'loaded')
+      for (const node of ['a', 'b']) assert.equal((await other.ask('load', 1, node))[0]?.[0], 'loaded')
     })
   }
 })
@@ -155,29 +125,19 @@ describe('the registry', () => {
   it('has one cluster, which only the first of two pages founds', async () => {
     const one = await founded()
     const other = open()
-    assert.deepEqual(await other.ask('read', 1, 'b'), [
-      ['registry', 1, 'b', { incarnation: 7, nodes: ['a'] }],
-    ])
-    assert.deepEqual(await other.ask('found', 1, 'b', 8), [
-      ['registry', 1, 'b', { incarnation: 7, nodes: ['a'] }],
-    ])
+    assert.deepEqual(await other.ask('read', 1, 'b'), [['registry', 1, 'b', { incarnation: 7, nodes: ['a'] }]])
+    assert.deepEqual(await other.ask('found', 1, 'b', 8), [['registry', 1, 'b', { incarnation: 7, nodes: ['a'] }]])
     assert.deepEqual(await other.ask('register', 1, 'b', 7), [['registered', 1, 'b', undefined]])
     assert.deepEqual(await other.ask('register', 1, 'b', 7), [['registered', 1, 'b', undefined]])
-    assert.deepEqual(await one.ask('read', 1, 'a'), [
-      ['registry', 1, 'a', { incarnation: 7, nodes: ['a', 'b'] }],
-    ])
+    assert.deepEqual(await one.ask('read', 1, 'a'), [['registry', 1, 'a', { incarnation: 7, nodes: ['a', 'b'] }]])
     assert.deepEqual(keys('conflux:c', 'registry'), ['cluster'])
   })
 
   it('is not founded by two pages that have both read that it is empty', async () => {
     const [one, other] = [open(), open()]
     await Promise.all([one.ask('read', 1, 'a'), other.ask('read', 1, 'b')])
-    assert.deepEqual(await one.ask('found', 1, 'a', 7), [
-      ['registry', 1, 'a', { incarnation: 7, nodes: ['a'] }],
-    ])
-    assert.deepEqual(await other.ask('found', 1, 'b', 8), [
-      ['registry', 1, 'b', { incarnation: 7, nodes: ['a'] }],
-    ])
+    assert.deepEqual(await one.ask('found', 1, 'a', 7), [['registry', 1, 'a', { incarnation: 7, nodes: ['a'] }]])
+    assert.deepEqual(await other.ask('found', 1, 'b', 8), [['registry', 1, 'b', { incarnation: 7, nodes: ['a'] }]])
   })
 
   it('is not founded when storage was deleted since the page has read it', async () => {
@@ -191,9 +151,7 @@ describe('the registry', () => {
     await other.ask('read', 1, 'b')
     assert.deepEqual(await one.ask('found', 1, 'a', 7), [['registry', 1, 'a', undefined]])
     assert.deepEqual(await one.ask('read', 1, 'a'), [['registry', 1, 'a', undefined]])
-    assert.deepEqual(await one.ask('found', 1, 'a', 7), [
-      ['registry', 1, 'a', { incarnation: 7, nodes: ['a'] }],
-    ])
+    assert.deepEqual(await one.ask('found', 1, 'a', 7), [['registry', 1, 'a', { incarnation: 7, nodes: ['a'] }]])
   })
 
   it('is not founded when storage was deleted after the page has made its node, of which it looks what is left', async () => {
@@ -213,15 +171,13 @@ describe('the registry', () => {
   it('asks the browser to keep what is stored, once somebody uses the page', async () => {
     const one = open()
     let asked = 0
-    one.page.global.navigator.storage.persist = () =>
-      one.page.global.Promise.reject(new Error(`no ${++asked}`))
+    one.page.global.navigator.storage.persist = () => one.page.global.Promise.reject(new Error(`no ${++asked}`))
     await one.ask('read', 1, 'a')
     await one.ask('found', 1, 'a', 7)
     // Another node of the page, such as after a hot reload.
     one.page.enter(() => one.browser.tabs({ cluster: 'c' }, {}, () => {}))
     assert.equal(asked, 0, 'Firefox would ask the user while the page loads')
-    for (const event of ['pointerdown', 'keydown', 'pointerdown'])
-      one.page.dispatch('window', event)
+    for (const event of ['pointerdown', 'keydown', 'pointerdown']) one.page.dispatch('window', event)
     assert.equal(asked, 1)
     // A later visit asks again: Chrome decides by how much the site is used.
     const other = open()
@@ -270,12 +226,8 @@ describe('the registry', () => {
       one.write(1, 'a', 1, 1, 'hard-2')
       await settle()
       const written = world.commits.filter(([, mode]) => mode === 'readwrite')
-      const of = (name) =>
-        new Set(written.filter(([other]) => other === name).map(([, , how]) => how))
-      assert.deepEqual(
-        [[...of('conflux:c')], [...of('conflux:c:a')]],
-        [['strict'], [durability ?? 'strict']],
-      )
+      const of = (name) => new Set(written.filter(([other]) => other === name).map(([, , how]) => how))
+      assert.deepEqual([[...of('conflux:c')], [...of('conflux:c:a')]], [['strict'], [durability ?? 'strict']])
     }
   })
 })
@@ -299,10 +251,7 @@ describe('an application', () => {
     const foreign = open({ app: app({ count: 'a number' }) })
     const [[what, , , why]] = await foreign.ask('read', 1, 'b')
     assert.equal(what, 'foreign')
-    assert.match(
-      why,
-      /its initial state was an object with words, and this application's is an object with count/,
-    )
+    assert.match(why, /its initial state was an object with words, and this application's is an object with count/)
     const newer = open({ app: app({ count: 'a number' }, { version: 2 }) })
     assert.equal((await newer.ask('read', 1, 'b'))[0][0], 'registry')
   })
@@ -334,51 +283,31 @@ describe('a node in storage', () => {
     one.write(1, 'a', 1, 2, undefined, undefined, ['e3'])
     await settle()
     // The first batch is written at once, and what arrives meanwhile together.
-    assert.deepEqual(one.heard(), [
-      ['persisted', 1, 'a', 1],
-      ['persisted', 1, 'a', 2],
-    ])
+    assert.deepEqual(one.heard(), [['persisted', 1, 'a', 1], ['persisted', 1, 'a', 2]])
     const other = open()
     const record = { incarnation: 7, epoch: 2, hard: 'hard-2', log: [['e1'], ['e2'], ['e3']] }
     assert.deepEqual(await other.ask('load', 4, 'a'), [['loaded', 4, 'a', record]])
     assert.deepEqual(keys('conflux:c:a', 'meta'), ['hard', 'record'])
-    assert.deepEqual(
-      { ...stored('conflux:c:a', 'meta').get('record') },
-      { incarnation: 7, epoch: 2 },
-    )
+    assert.deepEqual({ ...stored('conflux:c:a', 'meta').get('record') }, { incarnation: 7, epoch: 2 })
     one.write(1, 'a', 1, 3, 'late', undefined, ['late'])
     await settle()
     assert.deepEqual(one.heard(), [['lost', 1, 'a', undefined]])
     other.write(4, 'a', 2, 1, 'hard-3')
     other.write(4, 'a', 2, 2, undefined, undefined, ['e4'])
     await settle()
-    assert.deepEqual(other.heard(), [
-      ['persisted', 4, 'a', 1],
-      ['persisted', 4, 'a', 2],
-    ])
+    assert.deepEqual(other.heard(), [['persisted', 4, 'a', 1], ['persisted', 4, 'a', 2]])
     assert.deepEqual(values('a'), [['e1'], ['e2'], ['e3'], 4, ['e4']])
     assert.equal(stored('conflux:c:a', 'meta').get('hard'), 'hard-3')
     // A third owner is told from the second.
     const third = open()
-    assert.deepEqual((await third.ask('load', 1, 'a'))[0][3], {
-      ...record,
-      epoch: 3,
-      hard: 'hard-3',
-      log: [...record.log, 4, ['e4']],
-    })
+    assert.deepEqual((await third.ask('load', 1, 'a'))[0][3], { ...record, epoch: 3, hard: 'hard-3', log: [...record.log, 4, ['e4']] })
     other.write(4, 'a', 2, 3, undefined, undefined, ['late'])
     await settle()
     assert.deepEqual(other.heard(), [['lost', 4, 'a', undefined]])
   })
 
   it('is fenced off also between two writes on one connection', async () => {
-    for (const late of [
-      ['late'],
-      ['late', 'late'],
-      ['late', undefined, ['late']],
-      [undefined, undefined, ['late']],
-      [],
-    ]) {
+    for (const late of [['late'], ['late', 'late'], ['late', undefined, ['late']], [undefined, undefined, ['late']], []]) {
       site()
       const one = await founded()
       one.write(1, 'a', 1, 1, 'hard-2')
@@ -388,18 +317,14 @@ describe('a node in storage', () => {
       one.write(1, 'a', 1, 2, ...late)
       await settle()
       assert.deepEqual(one.heard(), [['lost', 1, 'a', undefined]])
-      assert.deepEqual(
-        [stored('conflux:c:a', 'meta').get('hard'), values('a')],
-        ['hard-2', [['e1'], 2]],
-      )
+      assert.deepEqual([stored('conflux:c:a', 'meta').get('hard'), values('a')], ['hard-2', [['e1'], 2]])
     }
   })
 
   it('has what was written last at the end of its log', async () => {
     const one = await founded()
     // Several batches of one transaction count as if they came one after the other.
-    for (const entries of ['e2', 'e3', 'new-3', 'e4'])
-      one.write(1, 'a', 1, 1, undefined, undefined, [entries])
+    for (const entries of ['e2', 'e3', 'new-3', 'e4']) one.write(1, 'a', 1, 1, undefined, undefined, [entries])
     await settle()
     assert.deepEqual(values('a'), [['e1'], ['e2'], ['e3', 'new-3', 'e4']])
     // The page that has made the node knows its log, too.
@@ -417,13 +342,7 @@ describe('a node in storage', () => {
     assert.deepEqual(values('a'), [['e3']])
     const other = open()
     const [[, , , loaded]] = await other.ask('load', 1, 'a')
-    assert.deepEqual(loaded, {
-      incarnation: 7,
-      epoch: 2,
-      hard: 'hard-2',
-      snapshot: 'snap-2',
-      log: [['e3']],
-    })
+    assert.deepEqual(loaded, { incarnation: 7, epoch: 2, hard: 'hard-2', snapshot: 'snap-2', log: [['e3']] })
     other.write(1, 'a', 2, 1, undefined, 'snap-3')
     other.write(1, 'a', 2, 2, undefined, undefined, ['e4'])
     await settle()
@@ -446,10 +365,7 @@ describe('a node in storage', () => {
     third.write(1, 'a', 3, 1, undefined, 'snap-4')
     await settle()
     other.heard()
-    for (const [former, epoch] of [
-      [one, 1],
-      [other, 2],
-    ]) {
+    for (const [former, epoch] of [[one, 1], [other, 2]]) {
       former.write(1, 'a', epoch, 3, undefined, undefined, ['late'])
       await settle()
       assert.deepEqual(former.heard(), [['lost', 1, 'a', undefined]])
@@ -472,9 +388,7 @@ describe('a node in storage', () => {
     const one = await founded()
     await one.ask('create', 2, 'b', [7, undefined, undefined])
     assert.deepEqual([keys('conflux:c:b', 'meta'), keys('conflux:c:b', 'log')], [['record'], []])
-    assert.deepEqual(await open().ask('load', 1, 'b'), [
-      ['loaded', 1, 'b', { incarnation: 7, epoch: 2, log: [] }],
-    ])
+    assert.deepEqual(await open().ask('load', 1, 'b'), [['loaded', 1, 'b', { incarnation: 7, epoch: 2, log: [] }]])
   })
 
   it('that is not there is reported as that, without a database of it', async () => {
@@ -557,10 +471,7 @@ describe('writes', () => {
     world.commits.length = 0
     for (const seq of [1, 2, 3]) one.write(1, 'a', 1, seq, `hard-${seq}`)
     await settle()
-    assert.deepEqual(one.heard(), [
-      ['persisted', 1, 'a', 1],
-      ['persisted', 1, 'a', 3],
-    ])
+    assert.deepEqual(one.heard(), [['persisted', 1, 'a', 1], ['persisted', 1, 'a', 3]])
     assert.equal(world.commits.filter(([, mode]) => mode === 'readwrite').length, 2)
   })
 
@@ -575,19 +486,13 @@ describe('writes', () => {
       one.write(1, 'a', 1, ++seq)
     }
     await settle()
-    assert.deepEqual(one.heard(), [
-      ['persisted', 1, 'a', 1],
-      ['persisted', 1, 'a', seq],
-    ])
+    assert.deepEqual(one.heard(), [['persisted', 1, 'a', 1], ['persisted', 1, 'a', seq]])
     assert.deepEqual(values('a'), [['e1'], ['e2'], entries])
     assert.equal(stored('conflux:c:a', 'meta').get('hard'), 'hard-e52')
   })
 
   it('that wait keep only the last snapshot, and the entries from there on', async () => {
-    for (const [last, kept] of [
-      ['snap-2', 'snap-2'],
-      [[], undefined],
-    ]) {
+    for (const [last, kept] of [['snap-2', 'snap-2'], [[], undefined]]) {
       site()
       const one = await founded()
       one.write(1, 'a', 1, 1, undefined, 'snap-0')
@@ -597,10 +502,7 @@ describe('writes', () => {
       one.write(1, 'a', 1, 5, undefined, undefined, ['e5'])
       await settle()
       const meta = stored('conflux:c:a', 'meta')
-      assert.deepEqual(
-        [meta.get('hard'), meta.get('snapshot'), values('a')],
-        ['hard-2', kept, [['e4', 'e5']]],
-      )
+      assert.deepEqual([meta.get('hard'), meta.get('snapshot'), values('a')], ['hard-2', kept, [['e4', 'e5']]])
     }
   })
 
@@ -612,9 +514,7 @@ describe('writes', () => {
     await settle()
     one.write(1, 'a', 1, 3, 'hard-4')
     await settle()
-    assert.deepEqual(one.heard(), [
-      ['failed', 1, 'a', 'QuotaExceededError: the disk is full; free up storage for this site'],
-    ])
+    assert.deepEqual(one.heard(), [['failed', 1, 'a', 'QuotaExceededError: the disk is full; free up storage for this site']])
     assert.equal(stored('conflux:c:a', 'meta').get('hard'), 'hard-1')
   })
 
@@ -624,10 +524,7 @@ describe('writes', () => {
       one.page.faults.quota = 1
       one.write(1, node, epoch, 1, 'fails')
       await settle()
-      assert.deepEqual(
-        one.heard().map(([what]) => what),
-        ['failed'],
-      )
+      assert.deepEqual(one.heard().map(([what]) => what), ['failed'])
     }
     const works = async (node, epoch) => {
       one.write(1, node, epoch, 2, 'works')
@@ -650,10 +547,7 @@ describe('writes', () => {
   })
 
   it('that fail for a moment are tried again, after longer and longer pauses', async () => {
-    for (const [failures, last] of [
-      [3, 'persisted'],
-      [4, 'failed'],
-    ]) {
+    for (const [failures, last] of [[3, 'persisted'], [4, 'failed']]) {
       site()
       const one = await founded()
       let left = failures
@@ -746,10 +640,7 @@ describe('writes', () => {
     for (const seq of [1, 2, 3]) one.write(1, 'a', 1, seq, 'late')
     await settle()
     assert.deepEqual(one.heard(), [['lost', 1, 'a', undefined]])
-    assert.deepEqual(
-      world.commits.filter(([, mode]) => mode === 'readwrite'),
-      [],
-    )
+    assert.deepEqual(world.commits.filter(([, mode]) => mode === 'readwrite'), [])
     // The node may be loaded again, and is written then.
     assert.equal((await one.ask('load', 2, 'a'))[0][3].epoch, 3)
     one.write(2, 'a', 3, 1, 'mine')
@@ -778,11 +669,7 @@ describe('a connection', () => {
     assert.deepEqual(one.heard(), [], 'it is')
     world.storage.clear()
     await settle()
-    assert.deepEqual(
-      one.heard(),
-      [['storageLost', 1, 'a', undefined]],
-      'it is not, and nothing else either',
-    )
+    assert.deepEqual(one.heard(), [['storageLost', 1, 'a', undefined]], 'it is not, and nothing else either')
   })
 
   it('that is lost is replaced at once when it is needed, also if nobody has said that it is lost', async () => {
@@ -807,18 +694,13 @@ describe('a connection', () => {
       },
     }
     const advice = 'let this site store data, in the settings of the browser'
-    assert.deepEqual(await one.ask('read', 1, 'a'), [
-      ['failed', 1, 'a', `SecurityError: not here; ${advice}`],
-    ])
+    assert.deepEqual(await one.ask('read', 1, 'a'), [['failed', 1, 'a', `SecurityError: not here; ${advice}`]])
     one.page.global.indexedDB = indexedDB
     assert.deepEqual(await one.ask('read', 1, 'a'), [['registry', 1, 'a', undefined]])
   })
 
   it('that cannot be had is tried again, four times', async () => {
-    for (const [failures, answer] of [
-      [3, 'registry'],
-      [4, 'failed'],
-    ]) {
+    for (const [failures, answer] of [[3, 'registry'], [4, 'failed']]) {
       site()
       const one = open()
       one.page.faults.open = failures
@@ -848,10 +730,7 @@ describe('a connection', () => {
     await world.pass(200)
     assert.equal(other.reports.length, 1)
     assert.equal(other.reports[0][0], 'STORAGE_BLOCKED')
-    assert.match(
-      other.reports[0][1],
-      /has not responded for three seconds: resume or close frozen tabs/,
-    )
+    assert.match(other.reports[0][1], /has not responded for three seconds: resume or close frozen tabs/)
     await world.pass(10_000)
     assert.deepEqual([other.reports.length, closing.reports.length], [1, 0])
     assert.deepEqual(one.reports, other.reports, 'also a page that looks for what others have left')
@@ -867,17 +746,12 @@ describe('a connection', () => {
 
   it('is open for as long as the page does not release everything', async () => {
     const one = await founded()
-    assert.deepEqual([...one.page.connections].map(({ database }) => database.name).sort(), [
-      'conflux:c',
-      'conflux:c:a',
-    ])
+    assert.deepEqual([...one.page.connections].map(({ database }) => database.name).sort(), ['conflux:c', 'conflux:c:a'])
     await one.ask('read', 1, 'a')
     assert.equal(one.page.connections.size, 2)
     await one.ask('unlockAll', 2)
     assert.equal(one.page.connections.size, 0)
-    assert.deepEqual(await one.ask('load', 3, 'a'), [
-      ['loaded', 3, 'a', { incarnation: 7, epoch: 2, hard: 'hard-1', log: [['e1']] }],
-    ])
+    assert.deepEqual(await one.ask('load', 3, 'a'), [['loaded', 3, 'a', { incarnation: 7, epoch: 2, hard: 'hard-1', log: [['e1']] }]])
   })
 })
 
@@ -908,11 +782,7 @@ describe('the end of the cluster', () => {
     one.write(1, 'd', 1, 1, undefined, undefined, ['e2'])
     await settle()
     assert.deepEqual(one.heard(), destroyed('d'))
-    assert.deepEqual(
-      await open().ask('read', 1, 'e'),
-      [['registry', 1, 'e', undefined]],
-      'a new page starts a new cluster',
-    )
+    assert.deepEqual(await open().ask('read', 1, 'e'), [['registry', 1, 'e', undefined]], 'a new page starts a new cluster')
     world.storage.clear()
     assert.deepEqual(await one.ask('load', 1, 'b'), [['storageLost', 1, 'b', undefined]])
   })
@@ -925,9 +795,7 @@ describe('the end of the cluster', () => {
     })
     assert.deepEqual(await one.ask('deleteAll', 1, '', 6), [['deleted', 1, '', undefined]])
     assert.ok(destroyed)
-    assert.deepEqual(await one.ask('read', 2, 'a'), [
-      ['registry', 2, 'a', { incarnation: 7, nodes: ['a'] }],
-    ])
+    assert.deepEqual(await one.ask('read', 2, 'a'), [['registry', 2, 'a', { incarnation: 7, nodes: ['a'] }]])
     await one.ask('deleteAll', 3, '', 7)
     assert.deepEqual(keys('conflux:c', 'registry'), ['destroyed'])
   })
@@ -949,19 +817,9 @@ describe('the end of the cluster', () => {
       error = thrown
     })
     one.page.faults.quota = 1
-    assert.deepEqual(await one.ask('deleteAll', 1), [
-      [
-        'failed',
-        1,
-        undefined,
-        'QuotaExceededError: the disk is full; free up storage for this site',
-      ],
-    ])
+    assert.deepEqual(await one.ask('deleteAll', 1), [['failed', 1, undefined, 'QuotaExceededError: the disk is full; free up storage for this site']])
     assert.equal(error.code, 'STORAGE_FAILED')
-    assert.match(
-      error.message,
-      /cannot be deleted from storage \(QuotaExceededError: the disk is full\)/,
-    )
+    assert.match(error.message, /cannot be deleted from storage \(QuotaExceededError: the disk is full\)/)
   })
 
   it('is not what a question is that nobody knows', async () => {
@@ -1098,21 +956,13 @@ describe('locks', () => {
 })
 
 describe('page events', () => {
-  const events = [
-    ['document', 'freeze', 'suspend'],
-    ['document', 'resume', 'resume'],
-  ]
+  const events = [['document', 'freeze', 'suspend'], ['document', 'resume', 'resume']]
 
   const watch = (suspends) => {
     const { page, browser } = open()
     const calls = []
-    const note =
-      (name) =>
-      (...args) =>
-        calls.push([name, ...args].join(' '))
-    const core = Object.fromEntries(
-      ['turn', 'visible', 'suspend', 'resume'].map((name) => [name, note(name)]),
-    )
+    const note = (name) => (...args) => calls.push([name, ...args].join(' '))
+    const core = Object.fromEntries(['turn', 'visible', 'suspend', 'resume'].map((name) => [name, note(name)]))
     const watched = page.enter(() => browser.watchPage(core, suspends))
     return { page, browser, watched, calls, heard: () => calls.splice(0) }
   }
@@ -1120,10 +970,7 @@ describe('page events', () => {
   it('reach the core until its node ends', async () => {
     const { page, browser, watched, heard } = watch(true)
     for (const [target, name] of events) page.dispatch(target, name)
-    assert.deepEqual(
-      heard(),
-      events.map(([, , call]) => call),
-    )
+    assert.deepEqual(heard(), events.map(([, , call]) => call))
     page.dispatch('window', 'pageshow', { persisted: false })
     assert.deepEqual(heard(), [])
     page.dispatch('window', 'pageshow', { persisted: true })
@@ -1286,8 +1133,7 @@ describe('outside of a page', () => {
     const { browser } = await import(pathToFileURL(path.join(modulesDir, 'platform.js')))
     const names = ['indexedDB', 'document', 'navigator', 'origin', 'location']
     const before = names.map((name) => Object.getOwnPropertyDescriptor(globalThis, name))
-    const set = (name, value) =>
-      Object.defineProperty(globalThis, name, { value, configurable: true, writable: true })
+    const set = (name, value) => Object.defineProperty(globalThis, name, { value, configurable: true, writable: true })
     try {
       assert.match(browser.missing(), /^IndexedDB/)
       assert.equal(browser.hidden(), false)
@@ -1335,18 +1181,10 @@ describe('ports between pages', () => {
     const c = await join('one')
     assert.deepEqual(counts(a, b, c, elsewhere), [2, 2, 2, 0])
     world.ports.end()
-    for (const { page, ports } of [a, b, c])
-      page.enter(() => ports.forEach((port) => port.postMessage(page.name)))
+    for (const { page, ports } of [a, b, c]) page.enter(() => ports.forEach((port) => port.postMessage(page.name)))
     await settle()
     const [first, second, third] = [a, b, c].map(({ page }) => page.name)
-    assert.deepEqual(
-      [a, b, c].map(({ received }) => received.toSorted()),
-      [
-        [second, third],
-        [first, third],
-        [first, second],
-      ],
-    )
+    assert.deepEqual([a, b, c].map(({ received }) => received.toSorted()), [[second, third], [first, third], [first, second]])
     // A new worker knows only those who come after it.
     const [d, e] = [await join('one'), await join('one')]
     assert.deepEqual(counts(a, b, c, d, e), [2, 2, 2, 1, 1])
@@ -1361,10 +1199,7 @@ describe('ports between pages', () => {
     // The browser says when a page is left. Its node may still send by the ports that it has.
     b.page.dispatch('window', 'pagehide')
     await settle()
-    assert.deepEqual(
-      [counts(await join('one')), counts(b), world.ports.openedBy(b.page)],
-      [[1], [2], 2],
-    )
+    assert.deepEqual([counts(await join('one')), counts(b), world.ports.openedBy(b.page)], [[1], [2], 2])
     // Nor to one that leaves before it has got them.
     const late = open()
     const met = []

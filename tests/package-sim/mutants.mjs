@@ -11,17 +11,7 @@
 // printed, unless unnoticed.mjs says why.
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import {
-  appendFileSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -41,33 +31,14 @@ const memory = path.join(work, 'package.jsonl')
 
 /** The scenarios check these. The saving simulator would need a minute for each mutant. */
 const JOURNALS = [
-  'deletion',
-  'journal',
-  'journal-set',
-  'journal-writer',
-  'journals',
-  'leave',
-  'legacy',
-  'life-cycle',
-  'loaded',
-  'logins',
-  'migration',
-  'others',
-  'queue',
-  'recovery',
-  'stored-journals',
-  'tails',
-  'unsent',
-  'user',
+  'deletion', 'journal', 'journal-set', 'journal-writer', 'journals', 'leave', 'legacy', 'life-cycle', 'loaded', 'logins',
+  'migration', 'others', 'queue', 'recovery', 'stored-journals', 'tails', 'unsent', 'user',
 ].map((name) => `${name}.js`)
 
 /** For each file what runs it, the quickest first: the harness with a few seeds, tests of tests/node, and all seeds. */
 const FILES = {
   ...Object.fromEntries(
-    ['copy', 'database', 'locks', 'nodes', 'owner', 'registry', 'tabs'].map((name) => [
-      `${name}.js`,
-      ['tabs-alone', 'few', 'all'],
-    ]),
+    ['copy', 'database', 'locks', 'nodes', 'owner', 'registry', 'tabs'].map((name) => [`${name}.js`, ['tabs-alone', 'few', 'all']]),
   ),
   'page.js': ['tabs-alone', 'few', 'all'],
   'tab-page.js': ['tabs-alone', 'few', 'all'],
@@ -89,53 +60,17 @@ const FILES = {
   'presence.js': ['shell-alone', 'presence'],
   'tickets.js': ['shell-alone', 'api', 'few'],
   ...Object.fromEntries(
-    [
-      'shell',
-      'context',
-      'events',
-      'guard',
-      'hooks',
-      'schedule',
-      'shutdown',
-      'startup',
-      'stopped-core',
-      'transport',
-    ].map((name) => [
-      `${name}.js`,
-      [
-        'shell-alone',
-        'storage-faults',
-        'api',
-        'crash',
-        'few',
-        'cluster',
-        'bindings',
-        'files',
-        'parity',
-        'all',
-      ],
-    ]),
+    ['shell', 'context', 'events', 'guard', 'hooks', 'schedule', 'shutdown', 'startup', 'stopped-core', 'transport']
+      .map((name) => [`${name}.js`, ['shell-alone', 'storage-faults', 'api', 'crash', 'few', 'cluster', 'bindings', 'files', 'parity', 'all']]),
   ),
   'websocket.js': ['websocket-alone', 'channels', 'rooms'],
   'tokens.js': ['websocket-alone', 'rooms'],
-  ...Object.fromEntries(
-    ['channel', 'client-library', 'redis', 'io'].map((name) => [
-      `${name}.js`,
-      ['channels-alone', 'channels'],
-    ]),
-  ),
-  ...Object.fromEntries(
-    ['channels', 'broadcast'].map((name) => [
-      `${name}.js`,
-      ['channels-alone', 'few', 'api', 'cluster', 'channels', 'all'],
-    ]),
-  ),
+  ...Object.fromEntries(['channel', 'client-library', 'redis', 'io'].map((name) => [`${name}.js`, ['channels-alone', 'channels']])),
+  'channels.js': ['channels-alone', 'few', 'api', 'cluster', 'channels', 'all'],
+  'broadcast.js': ['channels-alone', 'few', 'api', 'cluster', 'channels', 'all'],
   'react.js': ['bindings'],
   ...Object.fromEntries(
-    ['connection', 'enhancer', 'node-options', 'values'].map((name) => [
-      `${name}.js`,
-      ['bindings'],
-    ]),
+    ['connection', 'enhancer', 'node-options', 'values'].map((name) => [`${name}.js`, ['bindings']]),
   ),
   'socket.io.cjs': ['entries', 'channels'],
   'slim.js': ['entries'],
@@ -180,10 +115,7 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exi
 const failureOf = (args, failure, env = {}) =>
   new Promise((resolve) => {
     const child = spawn(process.execPath, args, {
-      cwd: root,
-      env: { ...process.env, ...env },
-      stdio: ['ignore', 'pipe', 'ignore'],
-      detached: true,
+      cwd: root, env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'ignore'], detached: true,
     })
     children.add(child)
     let [printed, found, timer] = ['']
@@ -212,15 +144,7 @@ const failureOf = (args, failure, env = {}) =>
 
 const sim = async (file, folder, seed, seeds) => {
   if (seeds <= 0) return undefined
-  const args = [
-    '--seed',
-    String(seed),
-    '--seeds',
-    String(seeds),
-    '--progress',
-    '--change',
-    `${file}=${path.join(folder, file)}`,
-  ]
+  const args = ['--seed', String(seed), '--seeds', String(seeds), '--progress', '--change', `${file}=${path.join(folder, file)}`]
   return failureOf([path.join(here, 'run.mjs'), ...args], /^(seed \d+: (?!passed).*)\n/m)
 }
 
@@ -240,15 +164,7 @@ const makeCopy = async (folder, file, source) => {
   writeFileSync(path.join(folder, file), source)
   for (const name of ['shell', 'react', 'redux']) {
     const [from, to] = ['js', 'cjs'].map((end) => path.join(folder, `${name}.${end}`))
-    await esbuild.build({
-      entryPoints: [from],
-      outfile: to,
-      bundle: true,
-      format: 'cjs',
-      platform: 'node',
-      external: ['react'],
-      logLevel: 'silent',
-    })
+    await esbuild.build({ entryPoints: [from], outfile: to, bundle: true, format: 'cjs', platform: 'node', external: ['react'], logLevel: 'silent' })
   }
 }
 
@@ -278,28 +194,17 @@ const noticed = async (mutant, folder, seeds, scenarios) => {
   return undefined
 }
 
-const isWanted = (file) =>
-  options.only === undefined ||
-  options.only.split(',').includes(file) ||
-  (options.only === 'journals' && JOURNALS.includes(file))
-const named = NAMED.filter(({ file }) => isWanted(file)).map((mutant) => ({
-  ...apply(mutant),
-  line: 0,
-  what: mutant.name,
-  seed: mutant.seed,
-}))
-const generic = Object.keys(FILES)
-  .filter((file) => isWanted(file) && !options.named)
+const isWanted = (file) => options.only === undefined || options.only.split(',').includes(file) || (options.only === 'journals' && JOURNALS.includes(file))
+const named = NAMED.filter(({ file }) => isWanted(file))
+  .map((mutant) => ({ ...apply(mutant), line: 0, what: mutant.name, seed: mutant.seed }))
+const generic = Object.keys(FILES).filter((file) => isWanted(file) && !options.named)
   .flatMap((file) => mutantsOf(file, sourceOf(file)).map((mutant) => ({ file, ...mutant })))
   .filter((_, nth) => nth % Number(options.every) === 0)
 const all = [...named, ...generic]
 const text = ({ file, line }) => (line ? sourceOf(file).split('\n')[line - 1].trim() : '')
 const say = (mutant) => `${mutant.file}:${mutant.line}: ${mutant.what}    ${text(mutant)}`
 const listed = (list, mutant) =>
-  list.find(
-    ({ file, what, line }) =>
-      file === mutant.file && what === mutant.what && text(mutant).includes(line),
-  )
+  list.find(({ file, what, line }) => file === mutant.file && what === mutant.what && text(mutant).includes(line))
 
 if (options.list) {
   for (const mutant of all) console.log(say(mutant))
@@ -308,11 +213,7 @@ if (options.list) {
 
 // What earlier runs have found.
 
-const hash = (...parts) =>
-  parts
-    .reduce((hash, part) => hash.update(part), createHash('sha256'))
-    .digest('hex')
-    .slice(0, 16)
+const hash = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest('hex').slice(0, 16)
 const contents = (folder) =>
   readdirSync(folder, { recursive: true })
     .filter((name) => name !== 'unnoticed.mjs' && statSync(path.join(folder, name)).isFile())
@@ -352,14 +253,9 @@ const job = async (_, nth) => {
     if (!mutant) break
     const by = await noticed(mutant, folder, Number(options.seeds), scenarios)
     known.set(keyOf(mutant), by)
-    appendFileSync(
-      memory,
-      `${JSON.stringify({ key: keyOf(mutant), by, checks, mutant: say(mutant) })}\n`,
-    )
+    appendFileSync(memory, `${JSON.stringify({ key: keyOf(mutant), by, checks, mutant: say(mutant) })}\n`)
     tried += 1
-    console.log(
-      `${tried} (${minutes()} min) ${say(mutant)}\n    ${by ? `noticed by ${by}` : 'MISSED'}`,
-    )
+    console.log(`${tried} (${minutes()} min) ${say(mutant)}\n    ${by ? `noticed by ${by}` : 'MISSED'}`)
   }
   scenarios.end()
   rmSync(folder, { recursive: true, force: true })
@@ -371,16 +267,10 @@ const missed = all.filter((mutant) => !known.get(keyOf(mutant)))
 const unexplained = missed.filter((mutant) => !listed(UNNOTICED, mutant))
 const open = unexplained.filter((mutant) => listed(OPEN, mutant))
 const counts = [all.length - missed.length, missed.length - unexplained.length, open.length]
-for (const mutant of unexplained)
-  console.log(`missed${open.includes(mutant) ? ' (open)' : ''}: ${say(mutant)}`)
-console.log(
-  `${all.length} mutants: ${counts[0]} noticed, ${counts[1]} that cannot be, ${counts[2]} open, ${unexplained.length - open.length} new ones missed, ${minutes()} min`,
-)
+for (const mutant of unexplained) console.log(`missed${open.includes(mutant) ? ' (open)' : ''}: ${say(mutant)}`)
+console.log(`${all.length} mutants: ${counts[0]} noticed, ${counts[1]} that cannot be, ${counts[2]} open, ${unexplained.length - open.length} new ones missed, ${minutes()} min`)
 // What is listed may have become noticeable since.
-for (const entry of options.named || options.every !== '1'
-  ? []
-  : [...UNNOTICED, ...OPEN].filter(({ file }) => isWanted(file))) {
-  if (!missed.some((mutant) => listed([entry], mutant)))
-    console.log(`listed, and not missed: ${entry.file}: ${entry.what}    ${entry.line}`)
+for (const entry of options.named || options.every !== '1' ? [] : [...UNNOTICED, ...OPEN].filter(({ file }) => isWanted(file))) {
+  if (!missed.some((mutant) => listed([entry], mutant))) console.log(`listed, and not missed: ${entry.file}: ${entry.what}    ${entry.line}`)
 }
 process.exitCode = unexplained.length > open.length ? 1 : 0

@@ -1,5 +1,5 @@
 // The transports that carry frames between nodes, by channel name. What they are is in channel.js.
-// Here are the one within a process, and the user's own.
+// This file has `memory` and `custom`.
 import { bytes } from '../common/channel.js'
 import { afterOthers } from '../common/schedule.js'
 import { websocket } from './websocket.js'

@@ -21,8 +21,7 @@ const load = () => {
   try {
     return require('./conflux.cjs')
   } catch (error) {
-    const hint =
-      'if a bundler has moved the package, mark conflux-wasm as external (in Next.js: use conflux-wasm/backend, because `serverExternalPackages` breaks the hooks; in SvelteKit: `ssr.external`)'
+    const hint = 'if a bundler has moved the package, mark conflux-wasm as external (in Next.js: use conflux-wasm/backend, because `serverExternalPackages` breaks the hooks; in SvelteKit: `ssr.external`)'
     const message = `the WebAssembly module cannot be loaded: ${error.message}; ${hint}`
     throw Object.assign(new Error(message, { cause: error }), { code: 'CANNOT_LOAD' })
   }
@@ -32,8 +31,7 @@ const conflux = createConflux(() => load().CoreNode, {
   // Turbopack miscompiles the shorthand.
   require: require,
   channels: { ...CLUSTER_CHANNELS, redis },
-  memoryRoom: (options, _platform, _report, _isRoom, core) =>
-    memoryRoom(options, load().CoreRoom, core),
+  memoryRoom: (options, _platform, _report, _isRoom, core) => memoryRoom(options, load().CoreRoom, core),
   missing: () => 'a browser, but this is Node.js',
   isServer: () => true,
   opened,

@@ -13,8 +13,7 @@ let loaded
  */
 export const load = async (source) => {
   if (source === undefined || source === null) {
-    const message =
-      'load() expects the WebAssembly module, its bytes, a Response or its URL, and got nothing'
+    const message = 'load() expects the WebAssembly module, its bytes, a Response or its URL, and got nothing'
     throw fail('INVALID_ARGUMENT', message)
   }
   loaded ??= Promise.resolve(source).then((module_or_path) => init({ module_or_path }))
