@@ -48,6 +48,21 @@ it('`load` rejects if its code is missing, and the document goes on', async (t) 
   assert.equal((await site.server.read('board')).state.note, 'saved')
 })
 
+it('`load` outlasts a page that stands still during its download', async (t) => {
+  const site = await startSite(t, browser)
+  const page = await site.visit()
+  await page.evaluate('board.ready()')
+  const requested = new Promise((resolve) => site.context.route('**/sharedload.js', resolve))
+  const loading = page.evaluate("board.load({ theme: 'dark' }).catch(({ code }) => code)")
+  const route = await requested
+  await page.evaluate(() => {
+    for (const end = performance.now() + 10_500; performance.now() < end;);
+    return new Promise((resolve) => setTimeout(resolve))
+  })
+  await route.continue()
+  assert.equal(await loading, true)
+})
+
 it('tabs request their code together with the engine', async (t) => {
   const site = await startSite(t, browser)
   const loadEngine = site.hold('script')

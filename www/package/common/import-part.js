@@ -1,8 +1,11 @@
 // Waits for a script that a page downloads only when it first needs it.
 import { fail } from './errors.js'
 
-/** A call or the page's first state may wait for the download, in ms. */
-const LONGEST_DOWNLOAD = 10_000
+/**
+ * A call or the page's first state may wait so many seconds for the download. A timer counts them, so
+ * those in which the page stands still do not count.
+ */
+const LONGEST_DOWNLOAD = 10
 
 /**
  * Rejects with `CANNOT_LOAD`.
@@ -13,6 +16,11 @@ export const importPart = (importing) =>
     /** @param {string} why */
     const giveUp = (why) =>
       reject(fail('CANNOT_LOAD', `a part of the package cannot be loaded (${why})`))
-    const timer = setTimeout(giveUp, LONGEST_DOWNLOAD, 'its download takes too long')
+    /** @param {number} left */
+    const tick = (left) =>
+      left ? (timer = setTimeout(tick, 1000, left - 1)) : giveUp('its download takes too long')
+    /** @type {ReturnType<typeof setTimeout> | undefined} */
+    let timer
+    tick(LONGEST_DOWNLOAD)
     importing.then(resolve, (error) => giveUp(error.message)).finally(() => clearTimeout(timer))
   })

@@ -231,7 +231,7 @@ export class DocumentConnection {
   #noteMigration(why) {
     if (why === null) this.#migrationError = null
     if (why === null || this.#migrationError) return
-    const message = `this page cannot show the room's older version: ${why}`
+    const message = `cannot migrate: ${why}`
     this.#migrationError = /** @type {SharedStatus['error']} */ (fail('MIGRATION_FAILED', message))
     this.#warn(message)
   }
