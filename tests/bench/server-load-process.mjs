@@ -9,8 +9,8 @@ import WebSocket from 'ws'
 
 const { folder, app, options, port } = JSON.parse(process.argv[2])
 const require = createRequire(`${process.env.CONFLUX_COMPETITORS}/`)
-/** After so many changes, the next room has its turn. */
-const BURST = 20
+/** How long the users rest while a saturated server works, in ms. */
+const REST = 40
 globalThis.WebSocket = WebSocket
 
 const shapes = Array.from({ length: 10 }, (_, i) => ({ id: `s${i}`, x: 0, y: i, color: 'teal' }))
@@ -31,30 +31,37 @@ const reducer = {
   reduce: (state = { shapes }, action) => (action ? moved(state, action.x) : state),
 }
 
+const counts = { writes: 0, sockets: 0 }
+
 const listen = async () => {
   if (folder) {
     const server = await require(`${folder}/server.cjs`).createServer({
       ...(app === 'reducer' ? reducer : { shared: board, seed: () => ({ shapes }) }),
+      ...(app === 'validated' && { validate: () => true }),
       ...options,
       authorize: (_, room) => ({ sub: room, role: 'write' }),
       relayArgs: ['--max-connections', '5000', '--max-rooms', '5000', '--max-per-address', '5000'],
     })
     return server.listen(0)
   }
-  const { httpServer } = new (require('@hocuspocus/server').Server)({ quiet: true })
+  const { data, sqlite, ...settings } = options
+  const { SQLite } = require('@hocuspocus/extension-sqlite')
+  counts.commits = 0
+  const counter = { afterStoreDocument: async () => void counts.commits++ }
+  const extensions = sqlite ? [new SQLite({ database: `${data}/rooms.sqlite` }), counter] : []
+  const { Server } = require('@hocuspocus/server')
+  const { httpServer } = new Server({ quiet: true, stopOnSignals: false, extensions, ...settings })
   await once(httpServer.listen(0, '127.0.0.1'), 'listening')
   return httpServer
 }
 
 const serve = async () => {
-  const counts = { writes: 0, sockets: 0, requests: 0 }
   const write = net.Socket.prototype._writeGeneric
   net.Socket.prototype._writeGeneric = function (...args) {
     counts.writes++
     return write.apply(this, args)
   }
   for (const side of ['server', 'client']) subscribe(`net.${side}.socket`, () => counts.sockets++)
-  subscribe('http.server.request.start', () => counts.requests++)
   const usage = () => {
     const { user, system } = process.cpuUsage()
     return { cpu: user + system, ...counts }
@@ -146,26 +153,26 @@ const use = () => {
         }),
       ),
 
-    /** So many writers go from room to room, and wait only for their last acknowledgement. */
-    race: (writers, ms) =>
-      counted(() => {
-        const end = performance.now() + ms
-        return spread(writers, 0, async () => {
-          while (performance.now() < end) {
-            const pair = pairs.shift()
-            for (let n = 0; n < BURST && performance.now() < end; n++) await pair[0].move(++changes)
-            pairs.push(pair)
-          }
-        })
+    /** Gives each open room `count` changes. Each round arrives while the server's processes are paused. */
+    saturate: (pids, count) =>
+      counted(async () => {
+        for (let n = 0; n < count; n++) {
+          for (const pid of pids) process.kill(pid, 'SIGSTOP')
+          const acknowledged = Promise.all(pairs.map(([writer]) => writer.move(++changes)))
+          await sleep(2)
+          for (const pid of pids) process.kill(pid, 'SIGCONT')
+          Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, REST)
+          await acknowledged
+        }
       }),
 
-    /** Opens each of so many other rooms, changes it and leaves. Returns the times in ms. */
-    visit: (rooms, ms) =>
+    /** Opens each of so many other rooms, perhaps changes it, and leaves. Returns the times in ms. */
+    visit: (rooms, ms, edits = true) =>
       spread(rooms, ms, async (i) => {
         const begin = performance.now()
         const page = await join(`idle-${i}`)
         const shown = performance.now() - begin
-        await page.move(Math.random())
+        if (edits) await page.move(Math.random())
         const acknowledged = performance.now() - begin
         await page.close()
         return { shown, acknowledged }

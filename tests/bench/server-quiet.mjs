@@ -1,7 +1,7 @@
 // What rooms with few edits cost one server, beside Hocuspocus.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { BUILDS } from './builds.mjs'
-import { PEER, addFigures, startTestbed, withCleanUp } from './server-testbed.mjs'
+import { PEER, addFigures, startTestbed, untilIdle, withCleanUp } from './server-testbed.mjs'
 import { inTurn } from './table.mjs'
 
 const APPS = { document: 'document', methods: 'document with a method', reducer: 'reducer' }
@@ -11,8 +11,6 @@ const VISITS = 60
 const PAUSE = 1_500
 /** So many of them last as long as a document waits for its next check. */
 const CYCLE = 7
-/** By then a server has saved its rooms, and has left the empty ones. */
-const untilIdle = () => sleep(12_000)
 
 const subjectsFor = (storage) => [
   { name: PEER },
@@ -25,11 +23,10 @@ const measureOn = async (t, storage, { results, rounds, quick }) => {
   const subjects = []
   for (const subject of subjectsFor(storage))
     subjects.push({ ...subject, ...(await startTestbed(t, subject)) })
-  const run = async ({ name, measure, users }, what, per, work) => {
-    const figures = ['cpu', 'relay', 'writes', 'commits']
-    if (per === 'visit') figures.push('requests', 'sockets')
-    const row = { what: `${storage}, ${what}`, per, who: name }
-    addFigures(results, row, await measure(() => work(users)), figures)
+  const run = async ({ name, measure, users }, what, work) => {
+    const row = { what: `${storage}, ${what}`, per: 'edit', who: name, reference: PEER }
+    const used = await measure(() => work(users))
+    addFigures(results, row, used, ['cpu', 'relay', 'writes', 'commits'])
   }
   /** These loads are light, and mostly waiting. */
   const runTogether = (...how) => Promise.all(subjects.map((subject) => run(subject, ...how)))
@@ -48,23 +45,16 @@ const measureOn = async (t, storage, { results, rounds, quick }) => {
     // Short turns, so that a slow moment of the machine hits all.
     for (let turn = 0; turn < 2; turn++) {
       for (const subject of inTurn(subjects, round + turn))
-        await run(subject, 'a stream', 'edit', (users) => users('edit', 10, 150))
+        await run(subject, 'a stream', (users) => users('edit', 10, 150))
     }
   }
   // Each round then has the same number of checks.
   await Promise.all(subjects.map(({ users }) => users('edit', CYCLE, PAUSE)))
   for (const _ of rounds(quick ? 1 : 2))
-    await runTogether('isolated edits', 'edit', (users) => users('edit', 2 * CYCLE, PAUSE))
+    await runTogether('isolated edits', (users) => users('edit', 2 * CYCLE, PAUSE))
 
   await occupy(0)
   await untilIdle()
-  for (const _ of rounds(quick ? 1 : 2)) {
-    await runTogether('idle rooms', 'visit', async (users) => {
-      await users('visit', VISITS, 12_000)
-      await untilIdle()
-      return VISITS
-    })
-  }
 
   const documents = subjects.filter(({ app }) => !app || app === 'document')
   const busyRooms = (100 * PAUSE) / 1_000

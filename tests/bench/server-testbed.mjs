@@ -2,11 +2,15 @@
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { commitsIn, relaysOf } from '../relay/app-server.mjs'
 import { postgres } from '../relay/servers.mjs'
 import { folderWith } from '../relay/support.mjs'
 
 export const PEER = 'Hocuspocus'
+
+/** By then a server has saved its rooms, and has left the empty ones. */
+export const untilIdle = () => sleep(12_000)
 
 const startProcess = async (t, options, env) => {
   const file = new URL('server-load-process.mjs', import.meta.url)
@@ -23,6 +27,7 @@ const startProcess = async (t, options, env) => {
     ])
   child.on('message', ([id, answer]) => waiting[id](answer))
   return {
+    pid: child.pid,
     first: await nextAnswer(),
     ask: (...command) => (child.send([waiting.length, ...command]), nextAnswer()),
   }
@@ -47,26 +52,29 @@ const STORAGES = {
 
 /**
  * `users` runs a command of server-load-process.mjs. `measure` runs a function that returns a count,
- * and returns what the server has used for each.
+ * and returns what the server has used for each. `saturate` gives each open room so many edits.
  */
-export const startTestbed = async (t, { folder, relay, app, storage = 'SQLite' }) => {
+export const startTestbed = async (t, { folder, relay, app, storage = 'SQLite', options: own }) => {
   const data = folderWith()
   const { options, commits } = folder ? await STORAGES[storage](t, data) : {}
-  const settings = { folder, app, options: { ...options, data } }
+  const settings = { folder, app, options: { ...options, ...own, data } }
   const server = await startProcess(t, settings, { CONFLUX_RELAY: relay })
   const users = await startProcess(t, { folder, app, port: server.first })
   const [pid] = relaysOf(data)
-  const read = async () => ({
-    ...(await server.ask('usage')),
-    time: performance.now(),
-    ...(folder && { relay: cpuOf(pid), commits: await commits() }),
-  })
+  const read = async () => {
+    const usage = await server.ask('usage')
+    if (!folder) return usage
+    const relay = cpuOf(pid)
+    return { ...usage, cpu: usage.cpu + relay, relay, commits: await commits() }
+  }
   const measure = async (work) => {
     const [before, count, after] = [await read(), await work(), await read()]
     const each = (name) => [name, (after[name] - before[name]) / count]
     return Object.fromEntries(Object.keys(after).map(each))
   }
-  return { users: users.ask, measure }
+  const pids = folder ? [server.pid, pid] : [server.pid]
+  const saturate = (count) => users.ask('saturate', pids, count)
+  return { users: users.ask, measure, saturate, pids }
 }
 
 /** Runs a function with a stand-in for a test, whose `after` hooks run at the end. */
@@ -79,20 +87,19 @@ export const withCleanUp = async (work) => {
   }
 }
 
-/** The label, the unit, and the baseline if that is not zero. */
+/** The label, the unit, and whether the figure is compared with the reference. */
 const FIGURES = {
-  cpu: ['Node.js CPU', 'µs', PEER],
-  relay: ['relay CPU', 'µs'],
-  writes: ['socket writes', 'writes', PEER],
+  cpu: ['CPU', 'µs', true],
+  relay: ["the relay's part of the CPU", 'µs'],
+  writes: ['socket writes', 'writes', true],
   commits: ['commits', 'commits'],
-  requests: ['HTTP requests', 'requests'],
-  sockets: ['sockets', 'sockets', PEER],
+  sockets: ['sockets', 'sockets', true],
 }
 
-/** Adds these figures of `measure` to the results, as rows such as "a stream: commits per change". */
-export const addFigures = (results, { what, per, who }, used, names) => {
+/** Adds these figures of `measure` to the results, as rows such as "a stream: commits per edit". */
+export const addFigures = (results, { what, per, who, reference }, used, names) => {
   for (const name of names.filter((name) => name in used)) {
-    const [label, unit, baseline] = FIGURES[name]
-    results.add(`${what}: ${label} per ${per}`, who, unit, used[name], baseline)
+    const [label, unit, isCompared] = FIGURES[name]
+    results.add(`${what}: ${label} per ${per}`, who, unit, used[name], isCompared && reference)
   }
 }

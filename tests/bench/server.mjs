@@ -2,7 +2,6 @@
 import { fileURLToPath } from 'node:url'
 import { secured, sign } from '../relay/backend.mjs'
 import { folderWith, join, secret as key, start } from '../relay/support.mjs'
-import { measureLoad } from './server-load.mjs'
 import { measureQuiet } from './server-quiet.mjs'
 import { withCleanUp } from './server-testbed.mjs'
 import { inTurn } from './table.mjs'
@@ -11,12 +10,10 @@ export const compares =
   "The first rows are the time until a user's perform is committed and applied, on loopback. With `createServer`, the user's socket " +
   "passes through the app's process. The baseline connects to a separate relay, whose rooms a `serveRooms` process judges. In the other " +
   'rows, each room has ten records, a user who changes a number, and one who watches. Conflux verifies a token and stores each edit. ' +
-  'Hocuspocus 3 has no authentication, and stores nothing. No app has a `validate`, and the document with a method makes its edits through ' +
-  'it. In a stream, 20 rooms get 133 edits a second, and the servers take turns. Isolated edits are 1.5 s apart in each of 20 rooms. A ' +
-  'visit opens an idle room, edits it and leaves, and counts until the server has left too. For these two loads, all servers run at the ' +
-  "same time. Commits are the transactions that write, including the relay's heartbeat on PostgreSQL. Writes, requests and sockets are " +
-  'those of the Node.js server. At full speed, the app is a reducer on SQLite, each writer waits only for its last acknowledgement, and ' +
-  'rooms take turns of 20 changes. The users run in one process on the same cores, and take a part of them.'
+  'Hocuspocus has no authentication, and stores nothing. No app has a `validate`, and the document with a method makes its edits through ' +
+  'it. In a stream, 20 rooms get 133 edits a second, and the servers take turns. Isolated edits are 1.5 s apart in each of 20 rooms, ' +
+  "and all servers run at the same time. CPU time is that of Node.js and the relay. Commits are the transactions that write, including the " +
+  "relay's heartbeat on PostgreSQL. Writes are those of the Node.js server."
 
 const BASELINE = 'separate relay'
 const PROCESS = fileURLToPath(new URL('server-process.mjs', import.meta.url))
@@ -56,5 +53,4 @@ const measureLatency = async (t, { results, rounds, quick }) => {
 export default async (contest) => {
   await withCleanUp((t) => measureLatency(t, contest))
   await measureQuiet(contest)
-  await measureLoad(contest)
 }

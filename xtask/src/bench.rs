@@ -27,7 +27,7 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     if needs(options, "network") {
         programs::require(&["nginx", "openssl"])?;
     }
-    if needs(options, "server") {
+    if needs(options, "server") || needs(options, "capacity") {
         programs::require(&["postgres", "openssl"])?;
     }
     let mut relays = Vec::new();
@@ -45,7 +45,7 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
         programs::require(&["postgres", "redis", "openssl"])?;
     }
     let with_relay =
-        "costly editor edits first-page network pages relay saving server services wakeups";
+        "capacity costly editor edits first-page network pages relay saving server services wakeups";
     if with_relay.split(' ').any(|contest| needs(options, contest)) {
         // Optimized, because its own speed is measured as well.
         step("building the relay");
@@ -85,7 +85,7 @@ fn needs(options: &Bench, contest: &str) -> bool {
 
 /// Whether a contest will run that measures each build's own relay.
 fn compares_relays(options: &Bench) -> bool {
-    ["first-page", "network", "server"].iter().any(|contest| needs(options, contest))
+    ["capacity", "first-page", "network", "server"].iter().any(|contest| needs(options, contest))
 }
 
 /// Builds the commits to compare with. Returns their folders.
