@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use axum::body::Bytes;
 use axum::extract::ws::Message;
-use conflux::flow::{Flow, Lane, Side};
+use conflux::flow::{Flow, Frame, Lane, Side};
 use conflux::raft::Time;
 use conflux::wire::WireError;
 use tokio::time::Instant;
@@ -30,13 +30,19 @@ pub(crate) struct Framing {
     max: usize,
     pieces: Option<Pieces>,
     flow: Option<Flow>,
+    /// The record that did not fit into the last message.
+    left_over: Option<Frame>,
     started: Instant,
 }
 
 impl Framing {
     pub(crate) fn new(protocol: Protocol, max: usize) -> Self {
-        let flow = (protocol == Protocol::Flow).then(|| Flow::new(Side::Relay, max));
-        Self { max, pieces: None, flow, started: Instant::now() }
+        let flow = match protocol {
+            Protocol::Flow { is_compact: true } => Some(Flow::new(Side::Relay, max)),
+            Protocol::Flow { .. } => Some(Flow::new(Side::Relay, max).without_compact_form()),
+            _ => None,
+        };
+        Self { max, pieces: None, flow, left_over: None, started: Instant::now() }
     }
 
     fn now(&self) -> Time {
@@ -75,6 +81,9 @@ impl Framing {
             let message = flow.poll(now, &mut |lane| queue.pop(lane))?;
             return Some(vec![Message::Binary(Bytes::from_owner(message))]);
         }
+        if queue.protocol == Protocol::Records {
+            return self.join_records(queue).map(|message| vec![Message::binary(message)]);
+        }
         let frame = Bytes::from_owner(queue.pop(Lane::Ordered)?.bytes().clone());
         if frame.len() <= PIECE {
             return Some(vec![Message::Binary(frame)]);
@@ -82,6 +91,20 @@ impl Framing {
         let pieces = frame.chunks(PIECE).map(|piece| Message::Binary(frame.slice_ref(piece)));
         let notice = Message::text(format!("{{\"pieces\":{}}}", pieces.len()));
         Some([notice].into_iter().chain(pieces).collect())
+    }
+
+    /// As many frames as fit into a piece.
+    fn join_records(&mut self, queue: &OutQueue) -> Option<Vec<u8>> {
+        let first = self.left_over.take().or_else(|| queue.pop(Lane::Ordered))?;
+        let mut message = first.bytes().as_slice().to_vec();
+        while let Some(next) = queue.pop(Lane::Ordered) {
+            if message.len() + next.bytes().len() > PIECE {
+                self.left_over = Some(next);
+                break;
+            }
+            message.extend_from_slice(next.bytes().as_slice());
+        }
+        Some(message)
     }
 
     /// See [`Flow::is_ack_due`].

@@ -33,8 +33,12 @@ struct JoinQuery {
     back: Option<String>,
     /// A node of a cluster must say that it understands notices: see [`crate::socket`].
     notices: Option<String>,
-    /// See [`Admission::is_service`].
-    service: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct ServiceQuery {
+    /// Present for the socket that carries the service's rooms.
+    streams: Option<String>,
 }
 
 /// Everything that the relay answers.
@@ -55,7 +59,7 @@ pub(crate) fn app(relay: Arc<Relay>) -> Router {
     let api = api::routes().fallback(files).layer(api::cors(relay.options.allow_origin.clone()));
     Router::new()
         .route("/ws", get(enter))
-        .route("/ws/judges", get(announcements))
+        .route("/ws/judges", get(service))
         .route("/healthz", get(health))
         .route("/readyz", get(ready))
         .route("/metrics", get(metrics))
@@ -144,9 +148,10 @@ async fn enter(
     }
 }
 
-/// Handles a service's request for the WebSocket on which rooms are announced.
-async fn announcements(
+/// Handles a service's request for one of its two WebSockets.
+async fn service(
     State(relay): State<Arc<Relay>>,
+    Query(query): Query<ServiceQuery>,
     headers: HeaderMap,
     upgrade: WebSocketUpgrade,
 ) -> Result<Response, (StatusCode, &'static str)> {
@@ -156,7 +161,10 @@ async fn announcements(
         relay.clusters.reserve().ok_or((StatusCode::SERVICE_UNAVAILABLE, "the relay is full"))?;
     let upgrade =
         upgrade.max_message_size(services::MAX_MESSAGE).max_frame_size(services::MAX_MESSAGE);
-    Ok(upgrade.on_upgrade(|socket| services::serve(relay, permit, socket)))
+    Ok(match query.streams {
+        Some(_) => upgrade.on_upgrade(|socket| services::serve_streams(relay, permit, socket)),
+        None => upgrade.on_upgrade(|socket| services::serve(relay, permit, socket)),
+    })
 }
 
 /// Where a request leads.
@@ -199,7 +207,7 @@ fn admit(
         let refusal = origin.err().or(relay.options.check_room_name(&room).err().map(Into::into));
         let refused = refusal.map(|why| CloseReason::Forbidden(why.into()));
         let over_limit = is_full.then_some(CloseReason::Full(full));
-        let admission = Admission { refused, over_limit, is_service: query.service.is_some() };
+        let admission = Admission { refused, over_limit, is_service: false };
         return Ok(Entrance::Room { permit, room, admission });
     };
     origin.map_err(|why| (StatusCode::FORBIDDEN, why))?;

@@ -13,8 +13,11 @@ pub(crate) enum Protocol {
     Frames,
     /// In order and large ones in pieces, to a node of a cluster: see [`crate::socket`].
     Pieces,
-    /// In lanes, to a guest's socket: see [`conflux::flow`].
-    Flow,
+    /// In lanes, to a guest's socket: see [`conflux::flow`]. For a server, the compact form costs more
+    /// time than its bytes are worth.
+    Flow { is_compact: bool },
+    /// In order and many in a message, to a server's judges: see `services::streams`.
+    Records,
 }
 
 /// What an entry and the task of its socket share.
@@ -109,8 +112,8 @@ impl Outbox {
         let mut waiting = lock(&self.queue.waiting);
         waiting.largest = waiting.largest.max(frame.bytes().len());
         let was_empty = match self.queue.protocol {
-            Protocol::Flow => waiting.frames.push(frame),
-            Protocol::Frames | Protocol::Pieces => waiting.frames.push_ordered(frame),
+            Protocol::Flow { .. } => waiting.frames.push(frame),
+            _ => waiting.frames.push_ordered(frame),
         };
         if waiting.frames.bytes() > self.max.saturating_add(waiting.largest) {
             self.queue.close(CloseReason::TooSlow);

@@ -17,16 +17,21 @@
 //! (`Config::max_frame`), and whoever performs too much learns it before anything is sent.
 
 use std::convert::Infallible;
+use std::pin::pin;
 use std::sync::Mutex;
 use std::time::Duration;
 
 use axum::body::Bytes;
-use axum::extract::ws::{CloseFrame, Message, WebSocket};
-use futures_util::stream::{SplitSink, SplitStream};
-use futures_util::{SinkExt as _, Stream, StreamExt as _};
+use axum::extract::ws::{CloseFrame, Message};
+use futures_util::future::OptionFuture;
+use futures_util::stream::{FuturesUnordered, SplitSink, SplitStream, unfold};
+use futures_util::{Sink, SinkExt as _, Stream, StreamExt as _};
+use prometheus_client::metrics::counter::Counter;
 use serde::Deserialize;
 use tokio::sync::{Notify, watch};
-use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until, timeout, timeout_at};
+use tokio::time::{
+    Instant, Interval, MissedTickBehavior, interval, sleep, sleep_until, timeout_at,
+};
 
 use crate::Relay;
 use crate::framing::{Framing, PIECE};
@@ -43,6 +48,20 @@ const PONG_TIMEOUT: Duration = Duration::from_secs(3);
 const LONGEST_TURN: Duration = Duration::from_millis(1);
 /// How often the progress of a transfer is reported.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
+
+/// A WebSocket, or one of the streams that share one.
+pub(crate) trait Socket:
+    Stream<Item = Result<Message, axum::Error>> + Sink<Message, Error = axum::Error> + Unpin + Send
+{
+}
+
+impl<S> Socket for S where
+    S: Stream<Item = Result<Message, axum::Error>>
+        + Sink<Message, Error = axum::Error>
+        + Unpin
+        + Send
+{
+}
 
 /// What the messages of a socket are for.
 pub(crate) trait Visit: Sync {
@@ -83,13 +102,13 @@ pub(crate) trait Visit: Sync {
 pub(crate) type End = Option<CloseReason>;
 
 /// Passes messages on in both directions until the socket ends or must be closed.
-pub(crate) async fn serve(
+pub(crate) async fn serve<S: Socket>(
     relay: &Relay,
-    socket: WebSocket,
+    socket: S,
     visit: &impl Visit,
     wakeups: Wakeups,
     queue: &OutQueue,
-) -> (WebSocket, End) {
+) -> (S, End) {
     let (mut sink, mut stream) = socket.split();
     let timeout = relay.options.idle_timeout;
     let line = Line {
@@ -103,10 +122,16 @@ pub(crate) async fn serve(
     };
     line.asked.notify_one();
     let mut stopping = relay.stopping.clone();
+    let closed = async {
+        tokio::select! {
+            biased;
+            reason = queue.closed() => reason,
+            () = stopped(&mut stopping) => CloseReason::GoingAway,
+        }
+    };
     let end = tokio::select! {
         biased;
-        reason = queue.closed() => Some(reason),
-        () = stopped(&mut stopping) => Some(CloseReason::GoingAway),
+        reason = on_wake(closed) => Some(reason),
         end = line.receive(&mut stream, visit) => end.err().flatten(),
         _ = line.write(&mut sink, wakeups, visit) => None,
         () = line.life.ended() => Some(CloseReason::Idle),
@@ -133,7 +158,7 @@ where
 }
 
 /// Ends a socket, and tells the client why, if the relay has a reason.
-pub(crate) async fn close(relay: &Relay, mut socket: WebSocket, reason: End) {
+pub(crate) async fn close(relay: &Relay, mut socket: impl Socket, reason: End) {
     let deadline = Instant::now() + CLOSE_TIMEOUT;
     // A message that is too large stays where it is. All others are read to their end.
     let is_stuck = matches!(reason, Some(CloseReason::TooLarge(_)));
@@ -147,7 +172,7 @@ pub(crate) async fn close(relay: &Relay, mut socket: WebSocket, reason: End) {
             }
         }
         // This also answers the client's close frame.
-        while let Some(Ok(_)) = socket.recv().await {}
+        while let Some(Ok(_)) = socket.next().await {}
     };
     // Whoever closes a socket from which something can still be read resets the connection, and the
     // client may never see the reason.
@@ -155,6 +180,12 @@ pub(crate) async fn close(relay: &Relay, mut socket: WebSocket, reason: End) {
     if is_stuck {
         sleep_until(deadline).await;
     }
+}
+
+/// Polls a future only when it has been woken itself. A `select!` polls all its branches each time, and
+/// a socket has many that seldom happen.
+pub(crate) async fn on_wake<F: Future>(future: F) -> F::Output {
+    FuturesUnordered::from_iter([future]).select_next_some().await
 }
 
 /// Returns when the relay shuts down.
@@ -191,18 +222,26 @@ impl Line<'_> {
     /// Hands on everything that the client sends. Only an error ends this.
     async fn receive(
         &self,
-        stream: &mut SplitStream<WebSocket>,
+        stream: &mut SplitStream<impl Socket>,
         visit: &impl Visit,
     ) -> Result<Infallible, End> {
         let mut next_progress = Instant::now();
+        let patience = self.relay.options.ping_interval + PONG_TIMEOUT;
+        // It is moved only when it fires, which costs less than a timer for each message.
+        let mut timer = pin!(sleep(patience));
         loop {
-            let patience = self.relay.options.ping_interval + PONG_TIMEOUT;
-            let message = match timeout(patience, next(stream, self.max)).await {
-                Ok(message) => message?,
-                Err(_) => {
-                    visit.set_silent(true);
-                    next(stream, self.max).await.inspect(|_| visit.set_silent(false))?
+            let silent_at = Instant::now() + patience;
+            let message = loop {
+                tokio::select! {
+                    biased;
+                    message = next(stream, self.max) => break message?,
+                    () = &mut timer => {}
                 }
+                if timer.deadline() >= silent_at {
+                    visit.set_silent(true);
+                    break next(stream, self.max).await.inspect(|_| visit.set_silent(false))?;
+                }
+                timer.as_mut().reset(silent_at);
             };
             self.life.extend(Duration::ZERO);
             let bytes = match message {
@@ -223,8 +262,7 @@ impl Line<'_> {
                 }
                 _ => continue,
             };
-            self.relay.metrics.received.0.inc();
-            self.relay.metrics.received.1.inc_by(bytes.len() as u64);
+            self.count(&self.relay.metrics.received, &bytes);
             let frame = lock(&self.framing).receive(bytes)?;
             if frame.is_none() || lock(&self.framing).is_ack_due() {
                 self.received.notify_one();
@@ -241,33 +279,30 @@ impl Line<'_> {
     /// Writes what waits for the client, and pings. Ends when that is not possible any more.
     async fn write(
         &self,
-        sink: &mut SplitSink<WebSocket, Message>,
+        sink: &mut SplitSink<impl Socket, Message>,
         mut wakeups: Wakeups,
         visit: &impl Visit,
     ) -> Result<(), axum::Error> {
         let mut pings = interval(self.relay.options.ping_interval);
         pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
         pings.reset();
+        let mut notices = pin!(unfold(pings, |mut pings| {
+            on_wake(async move { Some((self.next_notice(visit, &mut pings).await, pings)) })
+        }));
         loop {
             let deadline = lock(&self.framing).deadline();
             tokio::select! {
                 biased;
-                () = self.asked.notified() => {
-                    let mut greeting = visit.greeting();
-                    if self.queue.protocol == Protocol::Flow {
-                        greeting["flow"] = true.into();
-                    }
-                    sink.feed(Message::text(greeting.to_string())).await?;
-                }
-                () = visit.renewal_due() => {
-                    sink.feed(Message::text(r#"{"renew":true}"#)).await?;
-                }
-                _ = pings.tick() => sink.feed(Message::Ping(Bytes::new())).await?,
+                Some(notice) = notices.next() => sink.feed(notice).await?,
                 wakeup = wakeups.recv() => if wakeup.is_none() {
                     return Ok(());
                 },
                 () = self.received.notified() => {}
-                () = sleep_until(deadline.unwrap_or_else(Instant::now)), if deadline.is_some() => {}
+                Some(()) = OptionFuture::from(deadline.map(sleep_until)) => {}
+            }
+            if self.queue.protocol == Protocol::Records {
+                // The other rooms that are ready add theirs.
+                tokio::task::yield_now().await;
             }
             // What waits already is written together.
             let mut flushed_at = Instant::now();
@@ -285,23 +320,46 @@ impl Line<'_> {
         }
     }
 
+    /// Waits until a notice or a ping is due.
+    async fn next_notice(&self, visit: &impl Visit, pings: &mut Interval) -> Message {
+        tokio::select! {
+            biased;
+            () = self.asked.notified() => {
+                let mut greeting = visit.greeting();
+                if matches!(self.queue.protocol, Protocol::Flow { .. }) {
+                    greeting["flow"] = true.into();
+                }
+                Message::text(greeting.to_string())
+            }
+            () = visit.renewal_due() => Message::text(r#"{"renew":true}"#),
+            _ = pings.tick() => Message::Ping(Bytes::new()),
+        }
+    }
+
     fn poll(&self) -> Option<Vec<Message>> {
         lock(&self.framing).poll(self.queue)
     }
 
     async fn feed(
         &self,
-        sink: &mut SplitSink<WebSocket, Message>,
+        sink: &mut SplitSink<impl Socket, Message>,
         message: Message,
     ) -> Result<(), axum::Error> {
         if let Message::Binary(bytes) = &message {
             if bytes.len() >= PIECE {
                 self.life.extend(Duration::from_secs_f64(bytes.len() as f64 / SLOWEST));
             }
-            self.relay.metrics.sent.0.inc();
-            self.relay.metrics.sent.1.inc_by(bytes.len() as u64);
+            self.count(&self.relay.metrics.sent, bytes);
         }
         sink.feed(message).await
+    }
+
+    /// Counts a message, unless its streams count their parts of it.
+    fn count(&self, (messages, bytes): &(Counter, Counter), message: &[u8]) {
+        if self.queue.protocol != Protocol::Records {
+            messages.inc();
+            bytes.inc_by(message.len() as u64);
+        }
     }
 }
 

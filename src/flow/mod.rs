@@ -64,6 +64,13 @@ impl Flow {
         Self { sender: Sender::new(side), receiver, ack: None, packer: None, unpacker, uploads }
     }
 
+    /// Neither side then sends the compact form.
+    #[must_use]
+    pub fn without_compact_form(mut self) -> Self {
+        self.sender.offers_compact = false;
+        self
+    }
+
     /// Handles a WebSocket message, and returns the frames that it completes. Call [`Flow::poll`]
     /// afterwards if there are none, or if [`Flow::is_ack_due`].
     ///
@@ -78,7 +85,7 @@ impl Flow {
         }
         let (segment, rest) =
             postcard::take_from_bytes(message).map_err(|_| WireError::Malformed)?;
-        if rest == READS_COMPACT {
+        if rest == READS_COMPACT && self.sender.offers_compact {
             self.packer.get_or_insert_default();
         }
         match segment {

@@ -40,6 +40,8 @@ impl Transfer {
 pub(super) struct Sender {
     pub(super) side: Side,
     pub(super) window: Window,
+    /// It tells the other side that this one reads the compact form.
+    pub(super) offers_compact: bool,
     /// By lane.
     transfers: [Option<Transfer>; 3],
     /// Presence and bulk take turns, so that neither starves.
@@ -51,7 +53,8 @@ pub(super) struct Sender {
 impl Sender {
     pub(super) fn new(side: Side) -> Self {
         let (window, transfers) = Default::default();
-        Self { side, window, transfers, turns: [Lane::Presence, Lane::Bulk], next_batch: None }
+        let turns = [Lane::Presence, Lane::Bulk];
+        Self { side, window, offers_compact: true, transfers, turns, next_batch: None }
     }
 
     pub(super) fn poll(
@@ -63,7 +66,8 @@ impl Sender {
         if self.window.requests == 0 {
             // An empty segment measures the idle round trip.
             let probe = self.segment(now, Lane::Ordered, &[], None);
-            return Some([probe.as_slice(), READS_COMPACT].concat().into());
+            let offer = if self.offers_compact { READS_COMPACT } else { &[] };
+            return Some([probe.as_slice(), offer].concat().into());
         }
         let max = if self.window.is_fast() { MAX_LOCAL_SEGMENT } else { MAX_SEGMENT };
         if let Some(transfer) = self.take_transfer(now, Lane::Ordered, pop) {

@@ -80,6 +80,9 @@ const TABLE = {
   'token renewal': 'no   no    no     no     no    no     yes  yes   yes    yes  yes   yes    no',
   'announcement socket':
     '4401 4401  4419   4401   4403  4403   4403 4403  open   4403 4403  open   4403',
+  // Each stream has a token of its own.
+  'socket for streams':
+    '4401 4401  4419   4401   open  open   4403 4403  open   4403 4403  open   4403',
   'cluster socket':
     '403  403   403    403    403   403    403  403   403    403  403   403    open',
 }
@@ -113,6 +116,8 @@ const SOCKETS = {
   },
   'announcement socket': async (t, server, credential) =>
     (await connect(t, server, '/ws/judges', { token: credential, room: 'doc-1' })).outcome,
+  'socket for streams': async (t, server, credential) =>
+    (await connect(t, server, '/ws/judges?streams', { token: credential })).outcome,
   'cluster socket': async (t, server, credential) =>
     (await connect(t, server, '/ws?room=doc-1&id=a&notices=1', { token: credential })).outcome,
 }

@@ -7,6 +7,7 @@ import { readFlow } from '../browser/wiretap.mjs'
 import { packageDir } from '../node/support.mjs'
 import { sign } from './backend.mjs'
 import { serve } from './service.mjs'
+import { KINDS, carriesStreams, recordsOf } from './streams.mjs'
 import { join } from './support.mjs'
 
 /** The sockets of a process. To the relay, `stop` is the end of that process. */
@@ -25,13 +26,19 @@ export const processSockets = () => {
 
     #inspect = (bytes) => diesAtState && bytes.includes('"migrations"') && die()
     // A state may be compressed, and cut into segments.
-    #readSegment = readFlow(this.#inspect)
+    #readers = new Map()
+
+    #read(content) {
+      this.#inspect(content)
+      const all = carriesStreams(this.url) ? recordsOf(content) : [{ kind: KINDS.binary, content }]
+      for (const { kind, id, content } of all) {
+        if (!this.#readers.has(id)) this.#readers.set(id, readFlow(this.#inspect))
+        if (kind === KINDS.binary) this.#readers.get(id)(content)
+      }
+    }
 
     send(data) {
-      if (typeof data !== 'string') {
-        this.#inspect(Buffer.from(data))
-        this.#readSegment(Buffer.from(data))
-      }
+      if (typeof data !== 'string') this.#read(Buffer.from(data))
       if (isDead) die()
       else super.send(data)
     }

@@ -96,7 +96,7 @@ describe('an effect in an empty room', { concurrency: 3, timeout: 120_000 }, () 
     class Tapped extends WebSocket {
       constructor(url) {
         super(url)
-        if (!url.includes('/judges')) return
+        if (!url.endsWith('/judges')) return
         wake = (room) =>
           this.emit('message', Buffer.from(JSON.stringify({ wake: { room } })), false)
       }

@@ -73,7 +73,7 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
     }
   })
 
-  it('is exempt from the limits per address and per room, unlike a user who claims to be a service', async (t) => {
+  it('is exempt from the limits per address and per room, unlike a user', async (t) => {
     const server = await secured(t, ['--max-per-address', '1', '--max-guests', '1'])
     class Remote extends WebSocket {
       constructor(url) {
@@ -88,7 +88,7 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
       [{ room: 'doc-4', WebSocket: Remote }, /--max-per-address/],
       [{ room: 'doc-1' }, /--max-guests/],
     ]) {
-      const node = join(t, { url: `${server.url}?service=1` }, { token, ...channel })
+      const node = join(t, server, { token, ...channel })
       assert.match((await new Promise((resolve) => node.on('error', resolve))).message, limit)
     }
   })

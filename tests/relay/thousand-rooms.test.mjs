@@ -8,8 +8,8 @@ import { eventually, start } from './support.mjs'
 
 /** All users have the same address. */
 const [ROOMS, USERS, BATCH] = [1_000, 1_400, 50]
-/** For each user and room, as in the docs. `SPARE` is for files, pipes and idle HTTP connections. */
-const DESCRIPTORS = { server: { user: 2, room: 1 }, relay: { user: 1, room: 1 } }
+/** For each user, as in the docs. `SPARE` is for files, pipes and idle HTTP connections. */
+const DESCRIPTORS = { server: 2, relay: 1 }
 const SPARE = 200
 
 const SERVER = `
@@ -42,7 +42,7 @@ it('1,000 rooms with users work, also after the relay has restarted', options, a
   }
 
   for (const [name, pid] of Object.entries({ server: server.child.pid, relay: relay() })) {
-    const needed = DESCRIPTORS[name].user * users.length + DESCRIPTORS[name].room * ROOMS
+    const needed = DESCRIPTORS[name] * users.length
     const open = () => readdirSync(`/proc/${pid}/fd`).length
     await eventually(
       () => open() >= needed && open() <= needed + SPARE,

@@ -5,10 +5,11 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, UNIX_EPOCH};
 
 use axum::body::Bytes;
-use axum::extract::ws::{Message, WebSocket};
+use axum::extract::ws::Message;
 use conflux::presence::EVERYONE;
 use conflux::room::service::{Input, Received, Visitor, count_broadcasts};
 use conflux::room::{ConnectionId, Epoch, GuestId, chunk_bytes};
+use conflux::wire::relay::MAX_ID;
 use conflux_relay::log::Status;
 use tokio::sync::watch;
 use tokio::task::spawn_blocking;
@@ -19,11 +20,11 @@ use crate::Relay;
 use crate::access::{Expiry, Grant, authorize, latest_revoked};
 use crate::clusters::Permit;
 use crate::framing::UNREADABLE;
-use crate::options::Limits;
+use crate::options::{Limits, Options};
 use crate::queue::{CloseReason, Outbox, Protocol, lock};
 use crate::rates::Rates;
 use crate::room::{Entrance, Event};
-use crate::socket::{self, End, Visit, stopped};
+use crate::socket::{self, End, Socket, Visit, on_wake, stopped};
 use crate::tokens::{Access, Scope};
 
 /// How long a guest may take to say who it is.
@@ -42,8 +43,17 @@ pub(crate) struct Admission {
     pub(crate) refused: Option<CloseReason>,
     /// The refusal for an address over its limit, from which the `judge` role is exempt.
     pub(crate) over_limit: Option<CloseReason>,
-    /// It claims to judge on demand. With the `judge` role, it then takes no user's place.
+    /// It comes on a server's connection. With the `judge` role, it then takes no user's place.
     pub(crate) is_service: bool,
+}
+
+impl Admission {
+    pub(crate) fn of_service(options: &Options, room: &str) -> Self {
+        let is_too_long = (room.len() > MAX_ID).then_some("the room's name is too long");
+        let why = options.check_room_name(room).err().or(is_too_long);
+        let refused = why.map(|it| CloseReason::Forbidden(it.into()));
+        Self { refused, over_limit: None, is_service: true }
+    }
 }
 
 /// A guest that may enter.
@@ -58,7 +68,7 @@ struct Guest {
 pub(crate) async fn serve(
     relay: Arc<Relay>,
     mut permit: Permit,
-    mut socket: WebSocket,
+    mut socket: impl Socket,
     room: String,
     Admission { refused, over_limit, is_service }: Admission,
 ) {
@@ -96,7 +106,7 @@ pub(crate) async fn serve(
 /// Waits for the first message, which says who the guest is.
 async fn greet(
     relay: &Relay,
-    socket: &mut WebSocket,
+    socket: &mut impl Socket,
     room: &str,
     is_service: bool,
 ) -> Result<Guest, End> {
@@ -186,15 +196,16 @@ impl Drop for Connection<'_> {
 }
 
 /// Takes a guest into its room, until its socket ends or must be closed.
-async fn take_part(
+async fn take_part<S: Socket>(
     relay: &Relay,
     permit: &Permit,
-    socket: WebSocket,
+    socket: S,
     room: &str,
     Guest { visitor, grant, epoch }: Guest,
-) -> (WebSocket, End) {
+) -> (S, End) {
     let limits = relay.options.limits;
-    let (outbox, wakeups) = Outbox::new(limits.max_queue, permit.serial(), Protocol::Flow);
+    let protocol = Protocol::Flow { is_compact: !visitor.is_service() };
+    let (outbox, wakeups) = Outbox::new(limits.max_queue, permit.serial(), protocol);
     let queue = outbox.queue().clone();
     let (connection, guest, is_service) =
         (visitor.connection, visitor.guest, visitor.is_for_requests());
@@ -259,11 +270,16 @@ async fn take_part(
         queue.close(latest_revoked(&it.grant).await);
         std::future::pending().await
     };
+    let watch = async {
+        tokio::select! {
+            never = expire => never,
+            never = revoke => never,
+            never = watch_history, if may_save_state => never,
+        }
+    };
     let end = tokio::select! {
         end = socket::serve(relay, socket, &it, wakeups, &queue) => end,
-        never = expire => never,
-        never = revoke => never,
-        never = watch_history, if may_save_state => never,
+        never = on_wake(watch) => never,
     };
     it.watch_for_revocation();
     end

@@ -107,12 +107,13 @@ async fn run(relay: &Relay, socket: &mut WebSocket) -> Result<Infallible, End> {
     let wanted = hello.room.map(Scope::Room).or(hello.prefix.map(Scope::Prefix));
     let grant = authorize_service(relay, hello.token.as_deref(), wanted).await?;
     tracing::info!(rooms = ?grant.scope, version = hello.version, "service connected");
-    let Hello { version, idle_timeout, seeds, .. } = hello;
-    let offer = Offer { id: random(), rooms: grant.scope.clone(), version, idle_timeout, seeds };
+    let Hello { version, idle_timeout, seeds, mirrors, opens, .. } = hello;
+    let rooms = grant.scope.clone();
+    let offer = Offer { id: random(), rooms, version, idle_timeout, seeds };
     let (sender, announcements) = mpsc::channel(MAX_QUEUE);
     let (registry, mut stopping) = (&relay.registry, relay.stopping.clone());
     lock(&registry.dispatcher).connect(offer.clone(), sender);
-    let duties = [hello.mirrors.then_some(Duty::Mirror), hello.opens.then_some(Duty::Effects)];
+    let duties = [mirrors.then_some(Duty::Mirror), opens.then_some(Duty::Effects)];
     let duties: Vec<_> = duties.into_iter().flatten().collect();
     let (due, notices) = mpsc::channel(1);
     let end = tokio::select! {
@@ -123,6 +124,12 @@ async fn run(relay: &Relay, socket: &mut WebSocket) -> Result<Infallible, End> {
     };
     lock(&registry.dispatcher).disconnect(offer.id);
     end
+}
+
+/// Reads a first message that has only a token.
+pub(super) async fn authenticate(relay: &Relay, socket: &mut WebSocket) -> Result<(), End> {
+    let Hello { token, .. } = receive(socket, Instant::now() + SILENCE).await?;
+    Ok(authorize_service(relay, token.as_deref(), None).await.map(drop)?)
 }
 
 async fn authorize_service(

@@ -22,6 +22,7 @@ import { developmentKey } from './seal-keys.js'
 import { Service } from './service.js'
 import { readSettings } from './settings.js'
 import { signerFor } from './sign.js'
+import { Streams } from './streams.js'
 import { answerView } from './view-route.js'
 
 /** @import { Conflux } from '../api/context.js' */
@@ -30,6 +31,12 @@ import { answerView } from './view-route.js'
 /** @import { ViewRequest } from './view-route.js' */
 
 const CALLER = { name: 'createServer', options: [...OWN_OPTIONS, 'view'] }
+const SERVICE_CLAIMS = {
+  sub: 'conflux-service',
+  role: 'judge',
+  roomPrefix: '',
+  claims: { history: true },
+}
 
 /** @param {Conflux} conflux */
 const packagedRelay = (conflux) => {
@@ -48,6 +55,7 @@ export class AppServer {
   /** @type {SigningKey | (() => SigningKey) | undefined} */ #key
   /** @type {ReturnType<typeof signerFor> | undefined} */ #signer
   /** @type {ChildRelay | undefined} */ #relay
+  /** @type {Streams | undefined} */ #streams
   /** @type {Service[]} */ #services = []
   /**
    * The HTTP servers that `listen` has created.
@@ -172,13 +180,8 @@ export class AppServer {
     if (typeof route !== 'string' || !route.startsWith('/'))
       throw badArgument('fetch', 'a path of the HTTP API, such as "/api/rooms"', route)
     const headers = new Headers(init?.headers)
-    const claims = {
-      sub: 'conflux-service',
-      role: 'judge',
-      roomPrefix: '',
-      claims: { history: true },
-    }
-    if (!headers.has('authorization')) headers.set('authorization', `Bearer ${this.#sign(claims)}`)
+    if (!headers.has('authorization'))
+      headers.set('authorization', `Bearer ${this.#sign(SERVICE_CLAIMS)}`)
     return (this.#relay ? fetchDirectly : fetch)(this.#locate(route), { ...init, headers })
   }
 
@@ -196,6 +199,7 @@ export class AppServer {
     this.gateway.close()
     for (const server of this.#listeners) server.close().closeAllConnections()
     await Promise.all(this.#services.map((service) => service.close()))
+    this.#streams?.close()
     this.#isClosed = true
     await this.#relay?.stop()
   }
@@ -204,8 +208,10 @@ export class AppServer {
   async #start(conflux, onWait) {
     if (this.#options.url === undefined) await this.#startRelay(conflux, onWait)
     if (this.#closing) return
+    const token = () => this.#sign(SERVICE_CLAIMS)
+    const streams = (this.#streams = new Streams({ ...this.#connection(), token }))
     for (const options of this.#serviceOptions())
-      this.#services.push(new Service(conflux, options, this.#caller))
+      this.#services.push(new Service(conflux, options, { ...this.#caller, streams }))
     await Promise.all(this.#services.map((service) => service.ready))
   }
 
@@ -254,10 +260,14 @@ export class AppServer {
     relay.keepRunning()
   }
 
-  #serviceOptions() {
+  #connection() {
     const relay = this.#relay
     const WebSocket = socketClassFor(relay, this.#options.WebSocket)
-    const common = { url: relay?.url ?? this.#options.url, key: this.#key, WebSocket }
+    return { url: /** @type {string} */ (relay?.url ?? this.#options.url), WebSocket }
+  }
+
+  #serviceOptions() {
+    const common = { ...this.#connection(), key: this.#key }
     return this.#options.services.map((own) => /** @type {ServeOptions} */ ({ ...own, ...common }))
   }
 

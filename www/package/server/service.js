@@ -107,6 +107,7 @@ export class Service {
     }
     await Promise.allSettled([...closing, ...this.#jobs])
     this.#announcements.close()
+    this.#settings.ownStreams?.close()
   }
 
   /** @param {import('./announcements.js').Announcement} announcement */

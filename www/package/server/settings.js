@@ -8,6 +8,7 @@ import { createSealer } from '../common/sealer.js'
 import { reporter, throttle } from './reporting.js'
 import { readSealKeys } from './seal-keys.js'
 import { signerFor } from './sign.js'
+import { Streams } from './streams.js'
 import { watchVerdicts } from './verdicts.js'
 import { Watchdog } from './watchdog.js'
 
@@ -64,6 +65,7 @@ const KNOWN = [
  * @property {string} name
  * @property {string[]} options Its own options.
  * @property {import('./seal-keys.js').GetKeys} [developmentKey]
+ * @property {Streams} [streams] What all its services share.
  */
 
 /** @type {Caller} */
@@ -152,8 +154,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
   const watchdog = new Watchdog(times.methodTimeout)
   const url = new URL(options.url)
   url.pathname = url.pathname.replace(/\/+$/, '')
-  const address = url.href
-  url.searchParams.set('service', '1')
+  const streams = caller.streams ?? new Streams({ url: url.href, WebSocket, token })
   return {
     ...times,
     seed,
@@ -166,15 +167,14 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
     WebSocket,
     report,
     reportBug,
-    url: address,
+    url: url.href,
+    ownStreams: caller.streams ? undefined : streams,
     hello: {
       version: app.version ?? 1,
       idleTimeout: times.idleTimeout,
       seeds: Boolean(seed),
       mirrors: Boolean(mirror),
       opens: Boolean(onOpen),
-      // A relay of 0.5.0 tests for it.
-      wakes: true,
     },
     /**
      * Creates a room's node. `found` supplies the first state of a room that has none.
@@ -202,7 +202,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
           url: url.href,
           room,
           token,
-          WebSocket: /** @type {new (url: string) => object} */ (WebSocket),
+          WebSocket: streams.WebSocket,
         },
         [Symbol.for('conflux.hooks')]: {
           ...storeHooks,
