@@ -6,6 +6,7 @@ import WebSocket from 'ws'
 import { reduce } from '../node/support.mjs'
 import { judgeToken, secured, sign } from './backend.mjs'
 import { app, idle, serve, user } from './service.mjs'
+import { carriesStreams } from './streams.mjs'
 import { eventually, join, numbers, relay } from './support.mjs'
 
 const loop = () => {
@@ -79,6 +80,45 @@ describe('serveRooms', { timeout: 180_000 }, () => {
     await node.perform('text', [499])
     await node.perform('sparse')
     assert.deepEqual(reduced, [...numbers(1, 50), 'é'.repeat(499), { kept: 1 }])
+  })
+
+  it('runs the methods of a turn under one timer, and a hung one fails alone', async (t) => {
+    const server = await secured(t)
+    const runs = []
+    const methods = { append: (value) => (runs.push(value), value === 'hangs' ? loop() : value) }
+    // The service gets what has arrived meanwhile in one turn.
+    let held
+    class Gated extends WebSocket {
+      emit(event, ...args) {
+        if (event !== 'message' || !held || !carriesStreams(this.url))
+          return super.emit(event, ...args)
+        return held.push({ data: args[0], deliver: () => super.emit(event, ...args) })
+      }
+    }
+    const service = await serve(t, server, { methods, methodTimeout: 500, WebSocket: Gated })
+    const users = numbers(1, 20).map((n) =>
+      join(t, server, { room: `doc-${n}`, token: sign({ roomPrefix: '', sub: `user-${n}` }) }),
+    )
+    await Promise.all(users.map((it) => it.perform('append', ['first'])))
+    const timers = t.mock.method(vm.Script.prototype, 'runInContext').mock
+    const inOneTurn = async (values) => {
+      held = []
+      const outcomes = Promise.allSettled(users.map((it, i) => it.perform('append', [values[i]])))
+      const arrived = () => Buffer.concat(held.map(({ data }) => Buffer.from(data)))
+      await eventually(() => values.every((value) => arrived().includes(`"${value}"`)))
+      timers.resetCalls()
+      runs.length = 0
+      for (const { deliver } of held.splice(0)) deliver()
+      held = undefined
+      return (await outcomes).map(({ value, reason }) => value ?? reason.code)
+    }
+    const values = numbers(1, 20).map((n) => `value ${n}`)
+    assert.deepEqual(await inOneTurn(values), values)
+    // A turn that the system has paused needs another timer.
+    assert.ok(timers.callCount() < 10, `${timers.callCount()} timers`)
+    assert.deepEqual(await inOneTurn(values.with(7, 'hangs')), values.with(7, 'METHOD_FAILED'))
+    assert.deepEqual(runs.toSorted(), values.with(7, 'hangs').toSorted())
+    assert.deepEqual(service.errors, [['METHOD_FAILED', 'doc-8']])
   })
 
   it('agrees with its users about a reducer that mutates', async (t) => {

@@ -18,6 +18,15 @@ extern "C" {
         state: &JsValue,
         is_prediction: bool,
     ) -> Result<Option<String>, JsValue>;
+    /// A server's next call of [`Hooks::judge`] has these arguments. Returns whether to make it in a
+    /// later task, so that it can share its timer with those of other rooms.
+    #[wasm_bindgen(method, catch, js_name = handOver)]
+    pub fn hand_over(
+        this: &Hooks,
+        method: &str,
+        args: &str,
+        state: &JsValue,
+    ) -> Result<bool, JsValue>;
     /// Runs the reducer on a state and an action in JSON. Returns the new state, which is
     /// normalized unless it `is_exact`.
     #[wasm_bindgen(method, catch)]

@@ -447,7 +447,7 @@ impl WebHost {
                 self.notify(notice);
             }
             let Some(call) = call else { return at };
-            if self.must_postpone(&call, at) {
+            if self.hands_over(&call) || self.must_postpone(&call, at) {
                 self.postponed.replace(Some((call, later)));
                 return at;
             }
@@ -468,6 +468,22 @@ impl WebHost {
             at = now();
         }
         true
+    }
+
+    /// Shows a server the method that is to run next. Returns whether the call must wait.
+    fn hands_over(&self, call: &Call<State>) -> bool {
+        let Call::Judge { method, args, by, id } = call else { return false };
+        if !cfg!(feature = "memory-room") || !self.core().settings().store.is_service {
+            return false;
+        }
+        // Other bytes fail without a call of the shell.
+        let Ok(args) = str::from_utf8(args.as_slice()) else { return false };
+        self.core.borrow_mut().enter();
+        self.judged.replace(Some(Judged { by: by.clone(), id: *id, is_prediction: false }));
+        let state = self.core().provisional().clone();
+        let waits = self.hooks.hand_over(method, args, &state);
+        self.judged.take();
+        waits.unwrap_or(false)
     }
 
     /// Runs user code.

@@ -54,7 +54,6 @@ const createCalls = (context) => {
       context.running = { provisional, isPrediction }
       context.methodTime = undefined
       try {
-        if (machine.hooks.isService) context.performing = context.core.performer()
         const run = context.localRun
         if (run) run.before = run.read()
         const action = judge(name, args)
@@ -62,7 +61,6 @@ const createCalls = (context) => {
         return action
       } finally {
         context.running = outer
-        context.performing = undefined
       }
     },
     reduce(state, json, isExact, isPrediction) {
@@ -152,7 +150,7 @@ export const createHooks = (context) => {
     ...createTurns(context),
     replay: (state, action, from, isMigrated) =>
       machine.replay(state, JSON.parse(action), from, isMigrated),
-    isChange: (action) => Boolean(machine.hooks.isChange?.(JSON.parse(action))),
+    isChange: (action) => Boolean(machine.hooks.isChange?.(context.actions.parse(action, false))),
     replayed: (doubt, from) => context.replays?.handle(doubt, from),
     otherBuild: () => context.builds?.handleDifference(),
     judged: (method, claims, id, error) => machine.hooks.judged?.(method, claims, id, error),

@@ -13,7 +13,7 @@ import { createSaver } from './saver.js'
 import { createFrozenCopies } from './frozen-copies.js'
 
 /** @import { AppOptions } from '../common/options.js' */
-/** @import { AnyNode } from './context.js' */
+/** @import { AnyNode, Callback, Context } from './context.js' */
 /** @import { Greeting } from '../common/channel.js' */
 /** @import { RoomHeap } from '../server/heap.js' */
 /** @import { MigrateChanges } from '../storage/journals/migration.js' */
@@ -61,6 +61,8 @@ import { createFrozenCopies } from './frozen-copies.js'
  * @property {(error: Error) => void} [onError] Gets the errors of effects.
  * @property {(method: string, claims: string, performId: string, error?: Error) => void} [judged]
  *   Gets each verdict.
+ * @property {(hooks: Record<string, Callback>, context: Context) => void} [intercept] May replace the
+ *   core's hooks.
  * @property {Sealer} [sealer] Has the service's keys.
  * @property {(why: string) => void} [cannotCopy] Stops the service, instead of a replay that cannot
  *   be undone.

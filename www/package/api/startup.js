@@ -185,6 +185,7 @@ const startCore = (context, checked, transport) => {
   // each instance.
   context.instance = CoreNode.instance ??= { ends: new Map() }
   const hooks = createHooks(context)
+  context.machine.hooks.intercept?.(hooks, context)
   const predecessor = elastic ? context.handles.get(checked.cluster) : undefined
   /** @type {Callback} */
   let begin

@@ -40,7 +40,7 @@ export const isolate = (node) => {
     /** @param {unknown[]} args */
     return (...args) => Promise.resolve().then(() => member.apply(node, args))
   }
-  return new Proxy(values, {
+  return new Proxy(/** @type {Judge} */ (/** @type {unknown} */ (values)), {
     get: (_, name) => (name in values ? Reflect.get(values, name) : ofNode(name)),
   })
 }

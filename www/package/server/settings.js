@@ -10,7 +10,7 @@ import { readSealKeys } from './seal-keys.js'
 import { signerFor } from './sign.js'
 import { Streams } from './streams.js'
 import { watchVerdicts } from './verdicts.js'
-import { Watchdog } from './watchdog.js'
+import { WatchedRoom, Watchdog } from './watchdog.js'
 
 /** @import { AppOptions } from '../common/options.js' */
 /** @import { AnyNode, Conflux } from '../api/context.js' */
@@ -184,7 +184,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
      * ) => AnyNode}
      */
     join: (room, { taint, found, ...hooks }) => {
-      const { takeThrown, methods, reduce } = watchdog.wrap(app, {
+      const { takeThrown, methods, reduce, intercept } = new WatchedRoom(watchdog, app, {
         taint,
         report: (error) => queueMicrotask(() => reportBug(error, room)),
       })
@@ -209,6 +209,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
           ...changeHooks,
           ...hooks,
           isService: true,
+          intercept,
           sealer: sealerOf(room),
           judged: verdicts.judged,
           onError: (/** @type {Error} */ error) => reportEffect(error, room),

@@ -1,51 +1,58 @@
 // Runs synchronous code, and interrupts it when its time is up. Node.js starts a thread for each
-// timer, so two short steps share one. docs/internals/server.md says why not more.
+// timer, so short steps share one.
 import vm from 'node:vm'
+import { withBudget } from '../common/work.js'
 
-/** @typedef {{ value: unknown } | { error: any } | 'interrupted'} Result */
+/** @typedef {{ value: any } | { error: any } | 'interrupted'} Result */
+/**
+ * @typedef {object} Step
+ * @property {() => unknown} run Must not enter WebAssembly.
+ * @property {(took: number) => void} [onInterrupted] Called before the next step begins.
+ * @property {Result} [result] Set when the step begins.
+ */
 
-/** A timer runs so much longer than the timeout, in ms. Within that, a second step may begin. */
-const SLACK = 2
+/** A timer runs so much longer than the timeout, in ms. Within that, further steps may begin. */
+const SLACK = 10
+const NO_BUDGET = { change: Infinity, document: 0 }
 
 const sandbox = vm.createContext({})
 const script = new vm.Script('run()')
 
-/** @type {(step: () => unknown) => Exclude<Result, string>} */
+/** @param {Step} step */
 const attempt = (step) => {
+  step.result = 'interrupted'
   try {
-    return { value: step() }
+    step.result = { value: step.run() }
   } catch (error) {
-    return { error }
+    step.result = { error }
   }
 }
 
 /**
- * Returns the result of each step that has begun. Each one gets the whole `timeout`.
- * @param {() => unknown} step
+ * Runs the steps in order. Each one gets the whole `timeout`.
+ * @param {Step[]} steps
  * @param {number} timeout In ms; 0 for none.
- * @param {(value: unknown) => (() => unknown) | undefined} [getNext] Returns a second step for the
- *   value of the first. It runs only if it can share the timer.
- * @returns {Result[]}
  */
-export const runLimited = (step, timeout, getNext) => {
-  if (timeout === 0) return [attempt(step)]
-  /** @type {Result[]} */
-  const results = ['interrupted']
-  const began = performance.now()
-  const hasSlack = () => performance.now() - began < SLACK
-  sandbox.run = () => {
-    const first = (results[0] = attempt(step))
-    const next = 'value' in first && hasSlack() && getNext?.(first.value)
-    if (!next || !hasSlack()) return
-    results[1] = 'interrupted'
-    results[1] = attempt(next)
+export const runLimited = (steps, timeout) => {
+  if (timeout === 0) return steps.forEach(attempt)
+  for (let next = 0; next < steps.length;) {
+    const began = performance.now()
+    sandbox.run = () => {
+      do attempt(steps[next])
+      while (++next < steps.length && performance.now() - began < SLACK)
+    }
+    try {
+      // An interruption skips the end of the step's own budget.
+      withBudget(NO_BUDGET, () =>
+        script.runInContext(sandbox, { timeout: timeout + SLACK, displayErrors: false }),
+      )
+    } catch (/** @type {any} */ error) {
+      const step = steps[next]
+      if (step && error?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') step.result = { error }
+      if (step?.result) next++
+      if (step?.result === 'interrupted') step.onInterrupted?.(performance.now() - began)
+    } finally {
+      sandbox.run = undefined
+    }
   }
-  try {
-    script.runInContext(sandbox, { timeout: timeout + SLACK, displayErrors: false })
-  } catch (/** @type {any} */ error) {
-    if (error?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') return [{ error }]
-  } finally {
-    sandbox.run = undefined
-  }
-  return results
 }

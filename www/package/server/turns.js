@@ -27,9 +27,10 @@ export class Turns {
     this.#credit = PAYBACK * CREDIT * Math.max(timeout, MIN_TIMEOUT)
   }
 
-  /** @param {Performer} performer Throws `BUSY` if that user has lost their turn. */
-  check(performer) {
-    const paidAt = this.#paidAt.get(userOf(performer))
+  /** @param {() => Performer} getPerformer Throws `BUSY` if that user has lost their turn. */
+  check(getPerformer) {
+    if (this.#paidAt.size === 0) return
+    const paidAt = this.#paidAt.get(userOf(getPerformer()))
     const wait = paidAt === undefined ? 0 : paidAt - this.#credit - performance.now()
     if (wait > 0)
       throw fail(

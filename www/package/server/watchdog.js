@@ -5,21 +5,23 @@
 // So nothing in the guard may enter WebAssembly: a method gets its values up front. That also keeps
 // a stack overflow in JavaScript, where it only fails its perform.
 //
-// The guard is expensive. So if the core is certain to have an action reduced next, the reducer runs
-// right after the method, in the same guard, and the core's call gets that result. A small change of a
-// document needs no guard unless the app validates it, because it has a budget (common/work.js). The
-// package's own reducer never has one, so a stored change replays however long that takes.
+// The guard is expensive. So each core hands its next call over, and asks for the result in a later
+// task. By then the other rooms of this turn have done the same, and all calls share one timer. If the
+// core is certain to have an action reduced next, the reducer runs right after the method. A small
+// change of a document needs no guard unless the app validates it, because it has a budget
+// (common/work.js). The package's own reducer never has one, so a stored change replays however long
+// that takes.
 import { AssertionError } from 'node:assert'
 import { traitsOf, withTraits } from '../common/builtin.js'
 import { fail } from '../common/errors.js'
-import { contextOf } from '../common/host-of.js'
 import { isOverBudget } from '../common/work.js'
+import { map } from '../sync/data/values.js'
 import { isolate } from './isolate.js'
 import { runLimited } from './time-limit.js'
 import { Turns } from './turns.js'
 
-/** @import { Context, Judge } from '../api/context.js' */
-/** @import { Result } from './time-limit.js' */
+/** @import { Callback, Context, Judge } from '../api/context.js' */
+/** @import { Result, Step } from './time-limit.js' */
 
 /** Errors that come from a bug. Methods throw others to reject a perform. */
 const BUGS = [
@@ -36,15 +38,15 @@ const MAX_REMEMBERED = 1_000
 /** A change with more edits, or more characters of JSON, takes long enough to afford the guard. */
 const [MAX_EDITS, MAX_LENGTH] = [8, 4096]
 
-/** @param {any} change */
-const isSmall = (change) =>
-  change.edits.length <= MAX_EDITS && JSON.stringify(change).length <= MAX_LENGTH
+/** Ends an attempt without the guard, before its method has begun. */
+const NEEDS_GUARD = Symbol('needs the guard')
 
 /**
- * Whether a method or reducer runs only the package's code for this argument.
- * @type {(code: Function, change: unknown) => boolean}
+ * Whether a method runs only the package's code, for a change with few edits.
+ * @type {(method: Function, change: any) => boolean | undefined}
  */
-const isOwn = (code, change) => Boolean(traitsOf(code).isOwn?.(change))
+const isHarmless = (method, change) =>
+  traitsOf(method).isOwn?.(change) && change.edits.length <= MAX_EDITS
 
 /** @type {(error: unknown, code: string) => boolean} */
 const isBug = (error, code) =>
@@ -53,21 +55,6 @@ const isBug = (error, code) =>
   'syscall' in error ||
   (code === 'REDUCER_FAILED' && !('code' in error))
 
-/** @param {unknown} value What a method has returned. */
-const isAction = (value) => value !== undefined && value !== null && !(value instanceof Error)
-
-/**
- * A method's action as JSON, if it is valid. Otherwise the node says why.
- * @type {(context: Context, name: string, action: unknown) => string | undefined}
- */
-const serialize = ({ machine }, name, action) => {
-  try {
-    return machine.toJson(action, `\`${name}\`: action`)
-  } catch {
-    return undefined
-  }
-}
-
 /**
  * @typedef {object} Listener
  * @property {(error: Error) => void} report Gets the bugs that belong to no perform.
@@ -75,144 +62,247 @@ const serialize = ({ machine }, name, action) => {
  *   state half changed. Gets the error if the action is committed, so that reloading the room does
  *   not help.
  */
+/**
+ * One run of a method, and of the reducer for its action.
+ * @typedef {object} Call
+ * @property {string} id Of the perform.
+ * @property {Judge} [self] The method's `this` in the guard.
+ * @property {Step} method Its value is the action as JSON.
+ * @property {Step} [reducer] Only in the guard. Its value is a list, with the next state if the reducer
+ *   has run.
+ * @property {{ bug?: Error }} [thrown] Set if one of them has thrown.
+ */
 
 export class Watchdog {
-  #timeout
-  #turns
+  timeout
+  turns
   /**
    * A perform is sent again if its judge was replaced meanwhile, and must not block this process
    * twice.
    * @type {Map<string, Error>}
    */
-  #interrupted = new Map()
+  interrupted = new Map()
+  /**
+   * The steps of the calls that cores have handed over.
+   * @type {Step[]}
+   */
+  waiting = []
 
   /** @param {number} timeout In ms; 0 for none. */
   constructor(timeout) {
-    this.#timeout = timeout
-    this.#turns = new Turns(timeout)
+    this.timeout = timeout
+    this.turns = new Turns(timeout)
   }
 
+  runWaiting() {
+    runLimited(this.waiting.splice(0), this.timeout)
+  }
+
+  /** @type {(id: string, error: Error) => void} */
+  remember(id, error) {
+    this.interrupted.set(id, error)
+    if (this.interrupted.size > MAX_REMEMBERED)
+      this.interrupted.delete([...this.interrupted.keys()][0])
+  }
+}
+
+/** The app's code in one room. */
+export class WatchedRoom {
+  #watchdog
+  #app
+  #listener
+  /** @type {Context} */
+  // @ts-expect-error: set before the core starts.
+  #context
+  /** @type {Callback} */
+  #judge = () => {}
+  /** @type {Call | undefined} */
+  #handedOver
   /**
-   * The `methods` and `reduce` of one room's node. `takeThrown` ends a perform, and returns
-   * whether one of them has thrown, and the bug if it was one.
+   * The call that began last, until its perform ends.
+   * @type {Call | undefined}
+   */
+  #call
+  /** The core has the action of that call reduced next. */
+  #awaitsReducer = false
+
+  /**
+   * @param {Watchdog} watchdog
    * @param {{ methods: Record<string, Function>, reduce: Function }} app
    * @param {Listener} listener
    */
-  wrap({ methods, reduce }, { report, taint }) {
-    /**
-     * The perform that was judged last, until the core has its action reduced.
-     * @type {{ id: string, reduced: Result | undefined } | undefined}
-     */
-    let judged
-    /** @type {{ bug?: Error } | undefined} */
-    let thrown
-    /**
-     * Whose perform was judged last.
-     * @type {Judge['performer'] | undefined}
-     */
-    let performer
-    const [turns, interrupted] = [this.#turns, this.#interrupted]
-    /**
-     * @param {string | undefined} id
-     * @param {() => unknown} step
-     * @param {boolean} isGuarded
-     * @param {Parameters<typeof runLimited>[2]} [getNext]
-     */
-    const run = (id, step, isGuarded, getNext) => {
-      const earlier = id && interrupted.get(id)
-      if (earlier) return [{ error: earlier }]
-      const began = performance.now()
-      const results = runLimited(step, isGuarded ? this.#timeout : 0, getNext)
-      if (id && performer && (results.includes('interrupted') || isOverBudget()))
-        turns.charge(performer, performance.now() - began)
-      return results
+  constructor(watchdog, app, listener) {
+    this.#watchdog = watchdog
+    this.#app = app
+    this.#listener = listener
+    const runMethod = this.#runMethod.bind(this)
+    /** For the room's node. */
+    this.methods = map(
+      app.methods,
+      (method, name) =>
+        /** @this {Judge} */
+        function (/** @type {unknown[]} */ ...args) {
+          return runMethod(this, name, method, args)
+        },
+    )
+    this.reduce = withTraits(this.#reduce.bind(this), traitsOf(app.reduce))
+  }
+
+  /** Ends a perform. Returns whether the app's code has thrown, and the bug if it was one. */
+  takeThrown = () => {
+    const thrown = this.#call?.thrown
+    this.#call = undefined
+    this.#awaitsReducer = false
+    return thrown
+  }
+
+  /** @type {(hooks: Record<string, Callback>, context: Context) => void} */
+  intercept = (hooks, context) => {
+    this.#context = context
+    this.#judge = hooks.judge
+    const watchdog = this.#watchdog
+    hooks.handOver = (name, args, provisional) => {
+      const call = (this.#handedOver = this.#prepare(name, args, provisional, false))
+      if (!call.reducer || watchdog.timeout === 0) return false
+      watchdog.waiting.push(call.method, call.reducer)
+      return true
     }
-    /** @type {(what: string, code: string, id: string | undefined, result: Result) => unknown} */
-    const unwrap = (what, code, id, result) => {
-      if (result !== 'interrupted') {
-        if ('value' in result) return result.value
-        const { error } = result
-        const message = `${what} threw: ${error?.message ?? error}`
-        const bug =
-          !isOverBudget() && isBug(error, code)
-            ? Object.assign(fail(code, message), { cause: error })
-            : undefined
-        if (id) thrown = { bug }
-        else if (bug) report(bug)
-        throw bug ? fail(code, `${what} failed on the server: see its log`) : error
-      }
-      const message = `${what} did not return within ${this.#timeout} ms: see \`methodTimeout\``
-      const timedOut = fail(code, message)
-      if (id) {
-        this.#remember(id, timedOut)
-        thrown = { bug: fail(code, message) }
-      }
-      if (code === 'REDUCER_FAILED') taint(id ? undefined : timedOut)
-      throw timedOut
-    }
-    /** @param {[string, Function]} entry */
-    const wrapMethod = ([name, method]) => [
-      name,
-      /**
-       * @this {Judge}
-       * @param {unknown[]} args
-       */
-      function (...args) {
-        judged = thrown = undefined
-        performer = this.performer
-        const id = this.performId
-        // A perform that is sent again keeps its own error.
-        if (!interrupted.has(id)) turns.check(performer)
-        const isGuarded = !(isOwn(method, args[0]) && isSmall(args[0]))
-        const self = isGuarded ? isolate(this) : this
-        const context = /** @type {Context} */ (contextOf(this))
-        const { core } = context
-        const [state, maxBytes] = isGuarded ? [core.provisional(), core.acceptedBytes()] : [null, 0]
-        let json = ''
-        /** @param {unknown} action */
-        const getReduction = (action) => {
-          if (maxBytes === 0 || !isAction(action)) return undefined
-          json = serialize(context, name, action) ?? ''
-          if (json === '' || Buffer.byteLength(json) > maxBytes) return undefined
-          const parsed = JSON.parse(json)
-          return () => reduce(state, parsed)
-        }
-        const [result, reduced] = run(id, () => method.apply(self, args), isGuarded, getReduction)
-        const action = unwrap(`the method \`${name}\``, 'METHOD_FAILED', id, result)
-        // The core may wait a turn before it asks, and nobody must see a half changed state.
-        if (reduced === 'interrupted') unwrap('the reducer', 'REDUCER_FAILED', id, reduced)
-        if (isAction(action)) judged = { id, reduced }
-        // The action may refer to a part of the state that the reducer has mutated since.
-        return reduced ? JSON.parse(json) : action
-      },
-    ]
-    /** @type {(state: unknown, action: unknown) => unknown} */
-    const guardedReduce = (state, action) => {
-      const { id, reduced } = judged ?? {}
-      judged = undefined
-      // Without an action, the package's reducer only builds its first state.
-      const isGuarded = action === null ? !traitsOf(reduce).isOwn : !isOwn(reduce, action)
-      const result = reduced ?? run(id, () => reduce(state, action), isGuarded)[0]
-      return unwrap('the reducer', 'REDUCER_FAILED', id, result)
-    }
-    return {
-      takeThrown() {
-        const taken = thrown
-        judged = thrown = undefined
-        return taken
-      },
-      methods: Object.fromEntries(Object.entries(methods).map(wrapMethod)),
-      reduce: withTraits(guardedReduce, traitsOf(reduce)),
+    hooks.judge = (name, args, provisional, isPrediction) => {
+      const handedOver = isPrediction ? undefined : this.#handedOver
+      if (handedOver) this.#handedOver = undefined
+      const call = handedOver ?? this.#prepare(name, args, provisional, isPrediction)
+      const { method, reducer } = call
+      if (!method.result && watchdog.waiting.includes(method)) watchdog.runWaiting()
+      if (!method.result && reducer) runLimited([method, reducer], watchdog.timeout)
+      this.#call = call
+      const result = /** @type {Exclude<Result, string>} */ (method.result)
+      if ('error' in result) throw result.error
+      this.#awaitsReducer = result.value !== undefined
+      return result.value
     }
   }
 
   /**
-   * @param {string} id
-   * @param {Error} error
+   * Runs a harmless call at once. For any other, it reads from the core what that may need.
+   * @type {(name: string, args: string, provisional: unknown, isPrediction: boolean) => Call}
    */
-  #remember(id, error) {
-    this.#interrupted.set(id, error)
-    if (this.#interrupted.size > MAX_REMEMBERED)
-      this.#interrupted.delete([...this.#interrupted.keys()][0])
+  #prepare(name, args, provisional, isPrediction) {
+    const context = this.#context
+    const [outer, performing] = [context.running, context.core.performer()]
+    const leave = () => ([context.running, context.performing] = [outer, undefined])
+    const run = () => {
+      ;[this.#call, context.performing] = [call, performing]
+      try {
+        return this.#judge(name, args, provisional, isPrediction)
+      } finally {
+        context.performing = undefined
+      }
+    }
+    /** @type {Call} */
+    const call = { id: `${performing?.[3]}`, method: { run } }
+    const { methods, reduce } = this.#app
+    if (args.length <= MAX_LENGTH && traitsOf(Object(methods[name])).isOwn) {
+      runLimited([call.method], 0)
+      if (Object(call.method.result).error !== NEEDS_GUARD) return call
+      call.method = { run }
+    }
+
+    // Measuring a large state for the first time must not count as the method's time.
+    if (!isPrediction) context.stateLimit?.begin(provisional, performing?.[0])
+    ;[context.running, context.performing] = [{ provisional, isPrediction }, performing]
+    context.methodTime = undefined
+    const self = (call.self = isolate(/** @type {Judge} */ (context.node)))
+    leave()
+    const maxBytes = context.core.acceptedBytes()
+    /** @type {(what: string, code: string) => (took: number) => void} */
+    const interrupt = (what, code) => (took) => {
+      leave()
+      this.#watchdog.turns.charge(self.performer, took)
+      call.method.result = { error: this.#timeOut(what, code, call) }
+    }
+    call.method.onInterrupted = interrupt(`the method \`${name}\``, 'METHOD_FAILED')
+    call.reducer = {
+      run() {
+        const json = Object(call.method.result).value
+        const isAccepted = json !== undefined && Buffer.byteLength(json) <= maxBytes
+        return isAccepted ? [reduce(provisional, JSON.parse(json))] : []
+      },
+      onInterrupted: interrupt('the reducer', 'REDUCER_FAILED'),
+    }
+    return call
+  }
+
+  /** @type {(node: Judge, name: string, method: Function, args: unknown[]) => unknown} */
+  #runMethod(node, name, method, args) {
+    const { turns, interrupted } = this.#watchdog
+    const call = /** @type {Call} */ (this.#call)
+    if (!call.self && !isHarmless(method, args[0])) throw NEEDS_GUARD
+    const self = call.self ?? node
+    const what = `the method \`${name}\``
+    // A perform that is sent again keeps its own error.
+    const earlier = interrupted.get(call.id)
+    if (earlier) throw this.#fail(what, 'METHOD_FAILED', earlier, call)
+    turns.check(() => self.performer)
+    const began = performance.now()
+    try {
+      return method.apply(self, args)
+    } catch (error) {
+      throw this.#fail(what, 'METHOD_FAILED', error, call)
+    } finally {
+      if (isOverBudget()) turns.charge(self.performer, performance.now() - began)
+    }
+  }
+
+  /** @type {(state: unknown, action: unknown) => unknown} */
+  #reduce(state, action) {
+    const call = this.#awaitsReducer ? this.#call : undefined
+    this.#awaitsReducer = false
+    const { reduce } = this.#app
+    /** @type {Step} */
+    let step = call?.reducer ?? { run() {} }
+    if (!step.result || Object(step.result).value?.length === 0) {
+      // Without an action, the package's reducer only builds its first state.
+      const { isOwn } = traitsOf(reduce)
+      const isGuarded = action === null ? !isOwn : !isOwn?.(action)
+      step = { run: () => [reduce(state, action)] }
+      step.onInterrupted = (took) =>
+        call?.self && this.#watchdog.turns.charge(call.self.performer, took)
+      runLimited([step], isGuarded ? this.#watchdog.timeout : 0)
+    }
+    const result = /** @type {Result} */ (step.result)
+    if (result === 'interrupted') throw this.#timeOut('the reducer', 'REDUCER_FAILED', call)
+    if ('error' in result) throw this.#fail('the reducer', 'REDUCER_FAILED', result.error, call)
+    return result.value[0]
+  }
+
+  /**
+   * Returns what the caller gets for an error of the app's code.
+   * @type {(what: string, code: string, error: any, call: Call | undefined) => unknown}
+   */
+  #fail(what, code, error, call) {
+    const message = `${what} threw: ${error?.message ?? error}`
+    const bug =
+      !isOverBudget() && isBug(error, code)
+        ? Object.assign(fail(code, message), { cause: error })
+        : undefined
+    if (call) call.thrown = { bug }
+    else if (bug) this.#listener.report(bug)
+    return bug ? fail(code, `${what} failed on the server: see its log`) : error
+  }
+
+  /**
+   * The same for an interruption.
+   * @type {(what: string, code: string, call: Call | undefined) => Error}
+   */
+  #timeOut(what, code, call) {
+    const message = `${what} did not return within ${this.#watchdog.timeout} ms: see \`methodTimeout\``
+    const timedOut = fail(code, message)
+    if (call) {
+      this.#watchdog.remember(call.id, timedOut)
+      call.thrown = { bug: fail(code, message) }
+    }
+    // At once, because nobody must see a half changed state.
+    if (code === 'REDUCER_FAILED') this.#listener.taint(call ? undefined : timedOut)
+    return timedOut
   }
 }
