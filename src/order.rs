@@ -3,6 +3,10 @@
 
 use crate::raft::{Blob, Entry, Index, Log, Members, NodeId, Raft, Term};
 
+/// Stands for the judge of a room at rest, which joins when a message is sent to this address. Such
+/// a message has the term 0, because that judge's term is not known yet.
+pub const NEXT_JUDGE: NodeId = NodeId::MAX - 1;
+
 /// A log whose order somebody decides, as a node sees it.
 pub trait Order {
     /// The node's number.

@@ -79,6 +79,14 @@ impl Plan {
         self.seed >= Self::LIFE_CYCLE
     }
 
+    /// From this seed until [`Self::BANDWIDTH`], few guests can judge, and an empty room rests.
+    pub const REST: u64 = 25_000_000;
+
+    /// See [`Self::REST`].
+    pub fn has_rest(&self) -> bool {
+        (Self::REST..Self::BANDWIDTH).contains(&self.seed)
+    }
+
     /// From this seed on, the links of rooms and fixed clusters have a bandwidth.
     pub const BANDWIDTH: u64 = 30_000_000;
 

@@ -41,6 +41,20 @@ fn rooms_are_replaced_and_deleted_and_choose_a_fast_judge() {
 }
 
 #[test]
+fn performs_that_wait_for_the_next_judge_run_once() {
+    quiet_panics();
+    let mut held = 0;
+    for seed in (Plan::REST..).take(seeds(100).count()) {
+        let queues = seed % 2 == 1;
+        let report = run(&Plan { queues, ..Plan::new(seed) });
+        let flag = if queues { " --queues" } else { "" };
+        assert_eq!(report.failure, None, "cargo xtask sim --rooms{flag} --seed {seed}");
+        held += report.stats.held;
+    }
+    assert!(held > 0, "some rooms rest");
+}
+
+#[test]
 fn links_with_a_bandwidth_carry_bytes_once_and_keep_performs_fast() {
     pass(Simulator::Rooms, run, seeds(32).map(|seed| Plan::BANDWIDTH + seed));
 }

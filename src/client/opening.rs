@@ -3,12 +3,13 @@
 //!
 //! They must not run again in a second session with the same nonce. A leader guarantees that within
 //! its term (`store/openings.rs`). Across terms the client does: it sends nothing to a later leader
-//! until the log shows whether the session was opened.
+//! until the log shows whether the session was opened. What the relay holds for the next judge counts as
+//! sent in that judge's term.
 
 use super::Client;
 use super::queue::Queue;
 use super::session::{Early, Phase};
-use crate::order::Order;
+use crate::order::{NEXT_JUDGE, Order};
 use crate::raft::Index;
 use crate::store::LONGEST_ABSENCE;
 
@@ -22,13 +23,22 @@ impl Client {
         applied: Index,
         can_judge: bool,
     ) {
-        let term = order.term();
-        if self.sessions[at].id().is_some() || order.log().term(applied) != Some(term) {
+        let (term, is_held) = (order.term(), order.leader() == Some(NEXT_JUDGE));
+        let is_behind =
+            order.log().term(applied) != Some(term) || is_held && applied < order.commit_index();
+        if self.sessions[at].id().is_some() || is_behind {
             return;
+        }
+        if let Phase::Early(early) = &mut self.sessions[at].phase
+            && early.is_held
+            && !early.is_in_doubt
+        {
+            (early.term, early.is_held) = (term, is_held);
         }
         // A room's epoch can also go down, when a backup is restored.
         if let Phase::Early(early) = self.sessions[at].phase
-            && (early.term < term || early.term > term && order.vouches_for_senders())
+            && (early.term < term
+                || (early.term, early.is_held) != (term, is_held) && order.vouches_for_senders())
         {
             if early.is_in_doubt {
                 self.handle_session_lost(at);
@@ -57,6 +67,7 @@ impl Client {
             session.queue.iter_mut().for_each(Queue::restate);
             session.phase = Phase::Early(Early {
                 term,
+                is_held,
                 open_until: if order.vouches_for_senders() { applied } else { full_at },
                 is_in_doubt: false,
                 likely_until: (full_at, self.now + LONGEST_ABSENCE),

@@ -4,7 +4,7 @@ use super::outcomes::outcome_of;
 use super::session::{Phase, Session};
 use super::upload::{Cursor, Limits};
 use super::{Client, Outcome};
-use crate::order::Order;
+use crate::order::{NEXT_JUDGE, Order};
 use crate::raft::{BULK_BYTES, Index, Log, NodeId, Position, Time};
 use crate::store::{self, Body, CallName, Failure, Message, Readiness, Recorded, Seq, Sessions};
 
@@ -16,7 +16,8 @@ const WINDOW: usize = 2 << 20;
 
 impl Client {
     /// The leader or its term may have changed. A new one is sent everything whose outcome is not known,
-    /// and a new connection what was not acknowledged. A leader that was only silent gets a probe.
+    /// and a new connection what was not acknowledged. A leader that was only silent gets a probe, and
+    /// so does one for which the relay may have held what was sent.
     pub(crate) fn meet_leader(&mut self, order: &dyn Order) {
         if std::mem::replace(&mut self.term, order.term()) != order.term() {
             self.forget_lost(order.log());
@@ -24,9 +25,11 @@ impl Client {
         let leader = order.leader().map(|leader| (leader, order.term()));
         if self.leader != leader {
             let patience = self.patience();
-            let is_new = leader.is_some_and(|it| self.last_leader.replace(it) != leader);
+            let was_held = self.last_leader.is_some_and(|(id, _)| id == NEXT_JUDGE);
+            let is_new =
+                leader.is_some_and(|it| self.last_leader.replace(it) != leader) && !was_held;
             for session in &mut self.sessions {
-                if let Some(lost) = self.leader {
+                if let Some(lost) = self.leader.filter(|(id, _)| *id != NEXT_JUDGE) {
                     let seq = session.performs.first_undecided();
                     let has_answered = session.upload.received.0 > seq;
                     session.suspicion.lose(self.now, lost, seq, has_answered, patience);
@@ -38,7 +41,11 @@ impl Client {
                     session.upload.lose();
                 }
             }
-            (self.leader, self.send_read, self.retry_at) = (leader, 0, 0);
+            // The judge for which the relay has held everything answers by itself.
+            if self.leader.is_none_or(|(id, _)| id != NEXT_JUDGE) {
+                self.retry_at = 0;
+            }
+            (self.leader, self.send_read) = (leader, 0);
             (self.silent_since, self.answer_took) = (None, 0);
         }
     }
@@ -153,7 +160,8 @@ impl Client {
                 self.retry_at = 0;
             }
         }
-        let message = |body| (leader, Message { term: order.term(), body });
+        let term = if leader == NEXT_JUDGE { 0 } else { order.term() };
+        let message = |body| (leader, Message { term, body });
         bodies.into_iter().map(message).collect()
     }
 
@@ -171,7 +179,7 @@ impl Client {
         if !is_working {
             return None;
         }
-        let (leader, at) = (order.leader()?, self.sender()?);
+        let (leader, at) = (order.leader().filter(|it| *it != NEXT_JUDGE)?, self.sender()?);
         let mine = &self.sessions[at];
         let session = mine.reference().filter(|_| mine.recovery.is_none() && !mine.has_work())?;
         let is_leaving = self.is_leaving && order.vouches_for_senders();
@@ -189,6 +197,7 @@ impl Client {
 
     /// Adds the messages of the session `at`. `again`: it is time to ask about what is unanswered.
     fn take_bodies(&mut self, at: usize, now: Time, again: bool, out: &mut Vec<Body>) {
+        let is_held = self.leader.is_some_and(|(id, _)| id == NEXT_JUDGE);
         let session = &mut self.sessions[at];
         let open = Body::Open { nonce: session.nonce };
         match session.phase {
@@ -196,7 +205,7 @@ impl Client {
             _ if session.performs.is_empty() => return,
             // While a session is sought, another one would make its performs run again.
             Phase::Sought { .. } => return,
-            Phase::Early(early) if early.term != self.term => return,
+            Phase::Early(early) if (early.term, early.is_held) != (self.term, is_held) => return,
             Phase::Early(_) | Phase::Opening => out.extend(again.then_some(open)),
             Phase::Idle => {
                 session.phase = Phase::Opening;

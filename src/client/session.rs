@@ -29,6 +29,8 @@ pub(super) struct Clock {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Early {
     pub(super) term: Term,
+    /// They were sent to [`crate::order::NEXT_JUDGE`], so they may run in the next term.
+    pub(super) is_held: bool,
     /// The session cannot have been closed up to this index.
     pub(super) open_until: Index,
     /// A snapshot has replaced entries that may have opened and closed the session.

@@ -172,6 +172,11 @@ impl Keeper {
         self.queue.iter().map(Blob::len).sum()
     }
 
+    /// Whether a record is being appended, or waits for its next attempt.
+    pub fn is_appending(&self) -> bool {
+        self.appending.is_some()
+    }
+
     /// The connection of the judge, if somebody judges.
     pub fn judge(&self) -> Option<ConnectionId> {
         self.judge.map(|judge| judge.connection)

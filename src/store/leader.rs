@@ -20,8 +20,10 @@ pub(super) struct Leader<S> {
     /// Sessions that clients asked to open: the client's nonce and its node.
     pub(super) open_requests: Vec<(u64, NodeId)>,
     pub(super) openings: Openings,
-    /// Sessions that clients asked to close.
+    /// Sessions to close now.
     pub(super) close_requests: Vec<SessionRef>,
+    /// Sessions whose clients have left, which a server closes with its next check.
+    pub(super) left: Vec<SessionRef>,
     /// The last entry that was staged for an idle client's acknowledgement.
     pub(super) acknowledged: Index,
     pub(super) poll: Poll,
@@ -43,6 +45,7 @@ impl<S> Leader<S> {
             open_requests: Vec::new(),
             openings: Openings::default(),
             close_requests: Vec::new(),
+            left: Vec::new(),
             acknowledged: 0,
             poll: Poll::default(),
             join_by: None,

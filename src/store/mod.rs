@@ -115,7 +115,7 @@ pub use self::sessions::{
     Command, Recorded, Seq, Session, SessionId, SessionRef, Sessions, Verdict, perform_id,
     session_nonce,
 };
-pub use self::snapshot::encode_snapshot;
+pub use self::snapshot::{encode_snapshot, snapshot_version};
 pub use self::trailer::Trailer;
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;

@@ -204,13 +204,16 @@ impl<S: Clone + PartialEq> Store<S> {
         }
     }
 
-    /// Stages the acknowledgements of idle clients. They matter only to the next snapshot, so a
-    /// server keeps them until its next check, or until it closes. A page may be gone without closing.
+    /// Stages what idle and leaving clients have said. That matters only to the next snapshot, so a
+    /// server keeps it until its next check, or until it closes. A page may be gone without closing.
     pub(super) fn stage_idle_acknowledgements(&mut self, order: &dyn Order) {
-        let idle = self.leader.as_mut().map(|leader| leader.judge.take_idle());
-        for (session, ack) in idle.into_iter().flatten() {
+        let Some(leader) = &mut self.leader else { return };
+        let closed = std::mem::take(&mut leader.left).into_iter();
+        let idle = leader.judge.take_idle().into_iter();
+        let acknowledged = idle.map(|(session, ack)| Command::Acknowledge { session, ack });
+        for command in closed.map(|it| Command::Close { session: it.id }).chain(acknowledged) {
             let index = self.next_index(order);
-            if self.stage_unreduced(order, Command::Acknowledge { session, ack })
+            if self.stage_unreduced(order, command)
                 && let Some(leader) = &mut self.leader
             {
                 leader.acknowledged = index;

@@ -19,7 +19,9 @@ impl<S: Clone + PartialEq> Store<S> {
         version: u32,
         message: Message,
     ) {
-        if message.term != order.term() {
+        // The relay passes such a message only to the judge that it was meant for.
+        let is_for_next_judge = message.term == 0 && order.vouches_for_senders();
+        if message.term != order.term() && !is_for_next_judge {
             return self.decline(from, message.term, &message.body);
         }
         match message.body {
@@ -87,7 +89,8 @@ impl<S: Clone + PartialEq> Store<S> {
         }
         let is_compatible = self.is_compatible(version);
         let sessions = &self.replica.tip_meta.sessions;
-        let Some(Leader { judge, open_requests, close_requests, poll, .. }) = &mut self.leader
+        let Some(Leader { judge, open_requests, close_requests, left, poll, .. }) =
+            &mut self.leader
         else {
             return;
         };
@@ -97,7 +100,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 // An outdated page has forgotten its stored performs, and the next page needs their
                 // session.
                 if sessions.find(session).is_some() && (is_compatible || !session.returns()) {
-                    close_requests.push(session);
+                    if self.config.is_service { left } else { close_requests }.push(session);
                 }
             }
             Body::Perform { session, ack, first, requests } => {

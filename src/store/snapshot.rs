@@ -49,6 +49,11 @@ pub fn encode_snapshot(version: u32, sessions: &Sessions, state: &[u8]) -> Blob 
     encode_checked(version, sessions, state, None).0
 }
 
+/// The version of the application that has saved a snapshot that starts with these bytes.
+pub fn snapshot_version(start: &[u8]) -> Option<u32> {
+    Some(postcard::take_from_bytes(start).ok()?.0)
+}
+
 /// Whether a snapshot is of a newer release of Conflux, in a form that this one does not know. No
 /// application has the version 0, so such a snapshot begins with it.
 pub(super) fn is_newer_snapshot(bytes: &Blob) -> bool {

@@ -40,6 +40,7 @@ mod rest;
 mod room_golden;
 mod room_guest;
 mod room_keeper;
+mod room_next_judge;
 mod room_random;
 mod room_rest;
 mod sessions;

@@ -251,6 +251,30 @@ fn a_page_acknowledges_once_when_it_may_leave_and_again_for_a_new_judge() {
 }
 
 #[test]
+fn the_session_of_a_user_who_leaves_is_closed_with_the_next_check() {
+    let mut server = Server::new();
+    server.edit("change");
+    let packet = Packet::Store(Message { term: 1, body: Body::Close { session: SESSION } });
+    server.judge.handle(Input::Receive { from: USER, version: 1, packet });
+    server.store();
+    server.wait(60_000);
+    let expected = [(0, "Action"), (10_000, "Close Check Checked"), (10_000, "snapshot")];
+    assert_eq!(server.commits(), expected);
+}
+
+#[test]
+fn the_session_of_a_long_absent_user_is_closed_at_once_because_they_may_return() {
+    let mut server = Server::new();
+    for _ in 0..2 {
+        server.judge.handle(Input::Tick);
+        server.judge.hear(FromRelay::Present(Vec::new()));
+        server.store();
+        server.wait(8 * 24 * 60 * 60_000);
+    }
+    assert_eq!(server.commits(), [(8 * 24 * 60 * 60_000, "Close")]);
+}
+
+#[test]
 fn a_state_that_cannot_be_saved_gets_no_hash() {
     let mut server = Server::new();
     server.judge.machine.fail = "save";

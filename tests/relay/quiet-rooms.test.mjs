@@ -107,7 +107,7 @@ describe('a quiet room', { timeout: 120_000, concurrency: true }, () => {
     assert.equal(await relay.commitsOf(() => page.add('b')), 1)
   })
 
-  it('needs five commits for a visit with an edit, and one for a visit without', async (t) => {
+  it('needs four commits for a visit with an edit, and none for a visit without', async (t) => {
     const relay = await countingRelay(t)
     const service = await deploy(t, relay, {}, { ...ofDocument, idleTimeout: 0 })
     const visit = async (use) => {
@@ -120,7 +120,7 @@ describe('a quiet room', { timeout: 120_000, concurrency: true }, () => {
     const visits = [(page) => page.add('a'), (page) => page.add('b'), () => {}]
     const commits = []
     for (const use of visits) commits.push(await relay.commitsOf(() => visit(use)))
-    assert.deepEqual(commits.slice(1), [5, 1])
+    assert.deepEqual(commits.slice(1), [4, 0])
   })
 
   it("leaves an idle user's deleted card out of the next snapshot", async (t) => {

@@ -258,6 +258,8 @@ it('a server leaves a room without `merge` untouched until `version` is higher',
   const [second, toSecond] = await deploy(requireNew)
   const forgetful = openStore(t, 'redux', { rows: [] }, { channel: toSecond })
   await assert.rejects(forgetful.node.ready, NEEDS_VERSION)
+  // A reader alone does not make the server open the room.
+  second.read('r').catch(() => {})
   await until(() => errors.some((message) => NEEDS_VERSION.test(message)))
   await second.close()
 

@@ -44,8 +44,7 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     if needs(options, "services") || needs(options, "wakeups") {
         programs::require(&["postgres", "redis", "openssl"])?;
     }
-    let with_relay =
-        "capacity costly editor edits first-page network pages relay saving server services wakeups";
+    let with_relay = "capacity costly editor edits first-page network pages relay saving server services wakeups";
     if with_relay.split(' ').any(|contest| needs(options, contest)) {
         // Optimized, because its own speed is measured as well.
         step("building the relay");

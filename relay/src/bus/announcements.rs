@@ -1,5 +1,6 @@
 //! What relays and judge services tell each other about rooms.
 
+use conflux::room::service::Saved;
 use serde::{Deserialize, Serialize};
 
 use crate::tokens::Scope;
@@ -18,6 +19,17 @@ pub(crate) struct Offer {
     pub(crate) idle_timeout: u32,
     /// It has a `seed` hook.
     pub(crate) seeds: bool,
+    /// It has a `mirror` hook.
+    pub(crate) mirrors: bool,
+    /// It has an `onOpen` hook.
+    pub(crate) opens: bool,
+}
+
+impl Offer {
+    /// Whether the service has work in a room whose users need no judge yet.
+    pub(crate) fn has_work_in(&self, room: Saved) -> bool {
+        self.opens || self.version != room.version || self.mirrors && !room.is_mirrored
+    }
 }
 
 /// From the relay that owns a room to a service. It is repeated until it has taken effect.

@@ -1,6 +1,6 @@
 //! The first message of a connection, and the guest's id.
 
-use conflux::presence::EVERYONE;
+use conflux::order::NEXT_JUDGE;
 use conflux::room::{Epoch, GuestId};
 use serde::Deserialize;
 use sha2::{Digest as _, Sha256};
@@ -54,7 +54,7 @@ impl Hello {
         }
         let first = hash.finalize().first_chunk().copied().unwrap_or_default();
         // 0 is the relay itself.
-        GuestId::from_le_bytes(first).clamp(1, EVERYONE - 1)
+        GuestId::from_le_bytes(first).clamp(1, NEXT_JUDGE - 1)
     }
 }
 

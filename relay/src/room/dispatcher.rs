@@ -118,7 +118,7 @@ impl Dispatcher {
         for (room, pending) in self.rooms.iter_mut().filter(|(_, it)| it.tell_at <= now) {
             pending.tell_at = now + TELL_EVERY;
             let is_covered = self.services.iter().any(|(offer, _)| offer.rooms.covers(room));
-            if matches!(pending.demand, Demand::Judge { .. }) && !is_covered {
+            if pending.demand != Demand::Release && !is_covered {
                 unserved.push(room.clone());
             }
         }
@@ -170,8 +170,10 @@ impl Dispatcher {
         let Some((first, _)) = services.first() else { return };
         let idle_at = pending.since + Duration::from_millis(first.idle_timeout.into());
         match pending.demand {
-            Demand::Judge { is_new } => {
+            Demand::Optional(room) if !first.has_work_in(room) => return,
+            Demand::Judge { .. } | Demand::Optional(_) => {
                 let service = services[pending.attempts as usize % services.len()];
+                let is_new = pending.demand == Demand::Judge { is_new: true };
                 self.send(service, Announcement::Join { room: room.into(), is_new });
             }
             Demand::Release if now < idle_at => {

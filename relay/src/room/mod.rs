@@ -13,6 +13,7 @@
 //! - `dispatcher`: chooses a service for each room that needs a judge
 //! - `logs`: the logs of all rooms, and who may use them
 //! - `storage`: one room's log
+//! - `saved`: whether it is stored as a state
 //! - `events`, `task`: runs a room's service
 //! - `registry`: which rooms are in use
 //! - `changes`: closes rooms that were deleted or replaced
@@ -27,6 +28,7 @@ mod logs;
 mod occupancy;
 mod post;
 mod registry;
+mod saved;
 mod storage;
 mod task;
 

@@ -19,6 +19,7 @@ use crate::metrics::Metrics;
 use crate::options::Limits;
 use crate::queue::{CloseReason, Outbox, lock};
 use crate::random;
+use crate::socket::on_wake;
 
 /// A way to a room's task.
 #[derive(Clone)]
@@ -227,7 +228,7 @@ impl Registry {
         loop {
             let end = tokio::select! {
                 end = room.run(arriving, &mut stopping, &mut demand) => end,
-                () = changed(&mut given_up), if owner.is_none() => {
+                () = on_wake(changed(&mut given_up)), if owner.is_none() => {
                     match logs.keeper(name, claim).await {
                         Ok(None) => continue,
                         _ => End::Over,

@@ -1,12 +1,14 @@
 //! The task of a room: it runs the [`Service`] with real sockets, storage and timers.
 
 use std::collections::HashMap;
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
 use conflux::flow::{Frame, Side};
 use conflux::room::service::{
     Config, Effect, Input, Life, RelayId, Replay, Request, Response, Service, SocketId, StopReason,
+    ToRoom,
 };
 use conflux::room::{Outcome, Position, Record};
 use conflux_relay::log::{Append, Error, Overview};
@@ -18,13 +20,14 @@ use super::dispatcher::RoomDemand;
 use super::events::Event;
 use super::logs::Opened;
 use super::occupancy::Occupancy;
+use super::saved::saved;
 use super::storage::RoomLog;
 use crate::bus::Content;
 use crate::metrics::Metrics;
 use crate::options::Limits;
 use crate::queue::{CloseReason, Outbox};
 use crate::random;
-use crate::socket::stopped;
+use crate::socket::{on_wake, stopped};
 
 /// How often an open room is marked as used, so that it does not expire.
 const TOUCH_EVERY: Duration = Duration::from_secs(12 * 60 * 60);
@@ -63,6 +66,8 @@ pub(super) struct Room {
     max_size: u64,
     /// What the room's earlier logs had left when it was opened.
     life: Life,
+    /// This relay owns the room, and servers judge it on demand.
+    may_rest: bool,
     /// A guest other than a service has marked the room as used.
     is_touched: bool,
     end: Option<End>,
@@ -121,6 +126,7 @@ impl Room {
             size,
             max_size: size.max(limits.max_room).saturating_add(limits.max_room),
             life,
+            may_rest: limits.on_demand && owner.is_none(),
             is_touched: false,
             end: None,
             started: now,
@@ -136,6 +142,10 @@ impl Room {
         stopping: &mut watch::Receiver<bool>,
         demand: &mut RoomDemand<'_>,
     ) -> End {
+        let is_stopping = stopping.clone();
+        let mut stopped = pin!(on_wake(stopped(stopping)));
+        // One that fires too early does no harm, and most events only put the deadline off.
+        let mut timer = pin!(sleep_until(self.touch_at));
         loop {
             demand.set(self.service.demand());
             if let Some(end) = self.take_end() {
@@ -145,16 +155,19 @@ impl Room {
                 self.service.deadline().map(|at| self.started + Duration::from_millis(at));
             let wake_at =
                 deadline.into_iter().chain(self.close_at).fold(self.touch_at, Instant::min);
+            if wake_at < timer.deadline() || timer.is_elapsed() {
+                timer.as_mut().reset(wake_at);
+            }
             tokio::select! {
                 biased;
-                () = stopped(stopping) => {
+                () = &mut stopped => {
                     self.finish().await;
                     return End::Stopping;
                 }
                 result = appended(&mut self.appending) => self.handle_appended(result),
-                () = sleep_until(wake_at) => self.handle_time(),
+                () = &mut timer => self.handle_time(),
                 // When the relay shuts down, all guests leave. Nobody needs another judge then.
-                Some(event) = events.recv() => if !*stopping.borrow() {
+                Some(event) = events.recv() => if !*is_stopping.borrow() {
                     self.handle_event(event).await;
                 },
             }
@@ -210,6 +223,17 @@ impl Room {
         self.life.is_deleted && !self.log.call(is_deleted).await.unwrap_or(false)
     }
 
+    /// Lets an empty room rest, if it can, before its first guest arrives.
+    async fn prepare_rest(&mut self) {
+        if !self.may_rest || self.service.is_for_requests().is_some() {
+            return;
+        }
+        // After an error, the room gets a judge, which reports it.
+        if let Ok(Some(saved)) = self.log.call(|it| saved(&*it.log, &it.room)).await {
+            self.handle(Input::Saved(saved));
+        }
+    }
+
     async fn handle_event(&mut self, event: Event) {
         match event {
             Event::Arrived(_, outbox) if self.is_deletion_outdated().await => {
@@ -222,6 +246,7 @@ impl Room {
                     self.end =
                         self.log.call(|it| it.log.touch(&it.room)).await.err().map(End::Failed);
                 }
+                self.prepare_rest().await;
                 let order = outbox.serial;
                 self.sockets.insert(visitor.connection, (outbox, JoinSet::new()));
                 self.handle(Input::Connected(*visitor, order));
@@ -229,6 +254,8 @@ impl Room {
             Event::Input(input, _permit) => {
                 if let Input::Disconnected(socket) = *input {
                     self.sockets.remove(&socket);
+                } else if let Input::FromBranch(_, ToRoom::Arrived(_)) = *input {
+                    self.prepare_rest().await;
                 } else if let Input::Log(Response::SnapshotStored(Some(_), _)) = *input {
                     tokio::spawn(self.query(|it| it.log.size(&it.room).map(Event::Size)));
                 }

@@ -109,7 +109,7 @@ async fn run(relay: &Relay, socket: &mut WebSocket) -> Result<Infallible, End> {
     tracing::info!(rooms = ?grant.scope, version = hello.version, "service connected");
     let Hello { version, idle_timeout, seeds, mirrors, opens, .. } = hello;
     let rooms = grant.scope.clone();
-    let offer = Offer { id: random(), rooms, version, idle_timeout, seeds };
+    let offer = Offer { id: random(), rooms, version, idle_timeout, seeds, mirrors, opens };
     let (sender, announcements) = mpsc::channel(MAX_QUEUE);
     let (registry, mut stopping) = (&relay.registry, relay.stopping.clone());
     lock(&registry.dispatcher).connect(offer.clone(), sender);

@@ -46,7 +46,7 @@ impl World {
             let is_newest = page.machine.version == self.release;
             page.open && is_newest && page.machine.fails_on.is_none()
         };
-        if self.pages.iter().any(judges) && self.rng.random() {
+        if !self.plan.has_rest() && self.pages.iter().any(judges) && self.rng.random() {
             return Ok(());
         }
         if self.pages.iter().filter(|page| page.open).count() == MAX_PAGES {

@@ -133,7 +133,8 @@ impl World {
 
     /// Watches the choice of the judge once everything has settled. Returns whether that is over.
     pub(super) fn watch_judge(&mut self, open: &[usize]) -> Result<bool, String> {
-        if self.cycle.slowness == Slowness::None {
+        // In a room that rests, a faster guest may not be allowed to judge.
+        if self.cycle.slowness == Slowness::None || self.plan.has_rest() {
             return Ok(true);
         }
         let (since, epochs) = *self.cycle.settled.get_or_insert((self.now, self.stats.epochs));

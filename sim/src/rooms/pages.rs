@@ -265,6 +265,7 @@ impl World {
             Frame::Packet { from, version, packet, .. } => {
                 let (sender, to) = (self.name(from), self.name(self.pages[page].user.id));
                 note!(self, "{sender} → {to}: {packet:?}");
+                self.stats.held += u64::from(matches!(&packet, Packet::Store(it) if it.term == 0));
                 self.feed(page, node::Input::Receive { from, version, packet })
             }
             Frame::Presence(from, message) => {

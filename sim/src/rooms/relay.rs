@@ -1,6 +1,6 @@
 //! A relay process: runs the shipped [`Service`] on simulated connections, storage and timers.
 
-use conflux::room::service::{CloseReason, Config, Effect, Received, StopReason, Visitor};
+use conflux::room::service::{CloseReason, Config, Effect, Received, Saved, StopReason, Visitor};
 
 use super::*;
 
@@ -171,7 +171,14 @@ impl World {
         self.schedule(self.now + 1, Event::Linked { link, side: Side::Guest });
         let User { id: guest, name } = self.links[link].user.clone();
         let (connection, claims) = (FIRST_SOCKET + link as u64, Blob::default());
-        let visitor = Visitor { guest, connection, may_write: true, may_judge: true, name, claims };
+        let may_judge =
+            !self.plan.has_rest() || self.healed.is_some() || self.rng.random_ratio(1, 3);
+        let visitor = Visitor { guest, connection, may_write: true, may_judge, name, claims };
+        // The service ignores this unless the room is empty.
+        let end = self.relays[relay].service.as_ref().and_then(Service::end);
+        if let Some(end) = end.filter(|it| self.plan.has_rest() && it.index > 0) {
+            self.serve(relay, Input::Saved(Saved { end, version: 1, is_mirrored: false }))?;
+        }
         self.serve(relay, Input::Connected(visitor, link))?;
         let has_memory = self.plan.has_life_cycle() && self.relays[relay].up;
         if has_memory { self.serve(relay, Input::Remembers(connection, 0)) } else { Ok(()) }

@@ -37,6 +37,8 @@ crate::plan::numbers! {
     inherited: "performs inherited",
     /// Pages that have found the journals of several earlier ones.
     chains: "chains of journals",
+    /// Messages for the next judge of a room at rest that have reached it.
+    held: "messages for the next judge",
     /// Forged messages.
     forged: "messages forged",
     /// How often a guest reported that its state may be wrong.

@@ -17,6 +17,7 @@
 //! - `recent`, `replay`: catching up from memory, or from the log
 //! - `snapshots`: uploads, and how long old snapshots are kept
 //! - `types`: configuration, inputs and effects
+//! - `rest`: a room without a judge, until somebody needs one
 //! - `branch`: the connections at one relay, and what each may send
 //! - `owner`: admission, routing and the keeper, for the guests at all relays
 //! - `machine`: [`Service`], which connects the two
@@ -31,6 +32,7 @@ mod messages;
 mod owner;
 mod recent;
 mod replay;
+mod rest;
 mod snapshots;
 mod types;
 mod visitor;
@@ -42,5 +44,5 @@ pub use self::log::{MemoryLog, Reader, Request, Response, SHORT_LOG, Snapshot, i
 pub use self::machine::Service;
 pub use self::messages::{RelayId, ToBranch, ToRoom};
 pub use self::replay::Replay;
-pub use self::types::{Config, Demand, Effect, Input, SocketId, StopReason};
+pub use self::types::{Config, Demand, Effect, Input, Saved, SocketId, StopReason};
 pub use self::visitor::{Visitor, connection_id};

@@ -8,9 +8,11 @@ use super::frames::Frames;
 use super::log::{Request, Response};
 use super::messages::{RelayId, ToBranch, ToRoom};
 use super::recent::Recent;
+use super::rest::{Held, Rest};
 use super::snapshots::Snapshots;
 use super::types::{Config, Demand, Effect, Input, StopReason};
 use super::visitor::Visitor;
+use crate::order::NEXT_JUDGE;
 use crate::presence::EVERYONE;
 use crate::raft::{Blob, Time};
 use crate::room::keeper::{Keeper, Output};
@@ -28,6 +30,11 @@ const PUBLIC: [Attribute; 2] =
 /// An empty value counts too if the guest has a token: others may remember what its last one said.
 fn is_worth_telling(visitor: &Visitor, read: fn(&Visitor) -> Blob) -> bool {
     !visitor.claims.is_empty() || !read(visitor).is_empty()
+}
+
+/// Whether a guest takes [`NEXT_JUDGE`] for the judge of a room at rest.
+fn sees_rest(visitor: &Visitor) -> bool {
+    !visitor.may_judge && !visitor.is_for_requests()
 }
 
 /// How long a replay can delay a new snapshot, in ms.
@@ -68,6 +75,7 @@ pub(super) struct Owner {
     judge_is_known: bool,
     /// The other guests were told that nobody judges, because the judge is silent.
     judge_is_silent: bool,
+    rest: Rest,
     /// Connections to close once it is certain who judges instead of them.
     expired: Vec<ConnectionId>,
     /// Messages for this relay's own branch.
@@ -105,6 +113,7 @@ impl Owner {
             author: None,
             judge_is_known: false,
             judge_is_silent: false,
+            rest: Rest::Never,
             expired: Vec::new(),
             to_branch: Vec::new(),
             effects: Vec::new(),
@@ -124,10 +133,16 @@ impl Owner {
         let needs_no_service = |Member { visitor, .. }: &Member| {
             visitor.is_service() || visitor.may_judge && !self.keeper.lacks_first_state()
         };
-        if !self.config.on_demand || self.members.is_empty() {
+        let can_wait = |Member { visitor, .. }: &Member| visitor.is_service() || sees_rest(visitor);
+        let is_waking = matches!(self.rest, Rest::Waking { .. });
+        if !self.config.on_demand || self.members.is_empty() && !is_waking {
             None
-        } else if self.members.values().all(needs_no_service) {
+        } else if self.members.values().all(needs_no_service) && !is_waking {
             Some(Demand::Release)
+        } else if let Rest::Resting(saved) = self.rest
+            && self.members.values().all(can_wait)
+        {
+            Some(Demand::Optional(saved))
         } else {
             let is_new = self.keeper.end().index == 0;
             (!self.keeper.has_sound_candidate()).then_some(Demand::Judge { is_new })
@@ -135,7 +150,8 @@ impl Owner {
     }
 
     pub(super) fn deadline(&self) -> Option<Time> {
-        self.blocking_replays().map(|(_, until)| until).chain(self.keeper.deadline()).min()
+        let replays = self.blocking_replays().map(|(_, until)| until);
+        replays.chain(self.keeper.deadline()).chain(self.rest.deadline()).min()
     }
 
     pub(super) fn handle(&mut self, now: Time, input: Input) {
@@ -151,6 +167,16 @@ impl Owner {
             Input::Tick => {
                 self.run_keeper(Keeper::handle_tick);
                 self.store_snapshot(None);
+                if self.rest.handle_tick(now) {
+                    self.send_to_followers(None, self.judge_frame(0));
+                }
+            }
+            Input::Saved(saved) => {
+                let is_idle = self.members.is_empty() && !self.keeper.is_appending();
+                let is_waking = matches!(self.rest, Rest::Waking { .. });
+                if is_idle && !is_waking && saved.end == self.keeper.end() {
+                    self.rest = Rest::Resting(saved);
+                }
             }
             Input::Close(reason) => self.broadcast(ToBranch::CloseAll(reason)),
             _ => {}
@@ -190,6 +216,7 @@ impl Owner {
             }
             ToRoom::Left(connection) => self.leave(connection),
             ToRoom::Revoked(guest) => {
+                self.rest.revoke(guest);
                 if let Some(judge) = self.keeper.judge() {
                     self.notify(judge, Note::Revoked(guest).into());
                 }
@@ -318,10 +345,16 @@ impl Owner {
         member.replay = None;
         let Visitor { guest, may_judge, .. } = member.visitor;
         let is_service = member.visitor.is_service();
+        let judge = if sees_rest(&member.visitor) && self.rest.is_shown() {
+            let epoch = self.keeper.end().epoch;
+            self.frames.one(guest, FromRelay::Judge { epoch, judge: Some(NEXT_JUDGE) })
+        } else {
+            self.judge_frame(guest)
+        };
         // All guests share the frames of single records, so a few are not worth a copy.
         let mut frames =
             if records.len() > MANY_RECORDS { self.frames.merge(&records) } else { records };
-        frames.push(self.judge_frame(guest));
+        frames.push(judge);
         self.send(relay, ToBranch::Follow { connection, frames });
         self.run_keeper(|keeper, now| keeper.handle_connect(now, connection, guest, may_judge));
         if is_service {
@@ -341,7 +374,12 @@ impl Owner {
             return self.broadcast(ToBranch::Others { except: from, frame });
         }
         let introduction = sender.visitor.introduction();
-        let Some(connection) = self.connections.get(&to).copied() else { return };
+        let connection = match self.rest {
+            _ if to != NEXT_JUDGE => self.connections.get(&to).copied(),
+            Rest::Ended(epoch) => self.keeper.judge().filter(|_| self.keeper.end().epoch == epoch),
+            _ => return self.rest.hold(self.now, &sender.visitor, frame),
+        };
+        let Some(connection) = connection else { return };
         let Some(receiver) = self.members.get_mut(&connection) else { return };
         let relay = receiver.relay;
         if self.keeper.judge() == Some(connection) {
@@ -400,8 +438,9 @@ impl Owner {
 
     /// Sends a durable record to all followers. Its author only needs to know that it is durable.
     fn publish(&mut self, stored: Stored) {
-        let (end, mut author) = (stored.end, self.author);
+        let (end, mut author, mut held) = (stored.end, self.author, Vec::new());
         if let Content::Begin { connection, .. } = stored.record.content {
+            held = self.rest.end(self.now, end.epoch);
             (self.judge_is_known, self.author) = (true, Some(connection));
             if let Some(old) = author.take() {
                 self.snapshots.abandon(old);
@@ -414,6 +453,12 @@ impl Owner {
             self.notify(author, FromRelay::Durable(end));
         }
         self.send_to_followers(author, frame);
+        for Held { sender, frame, .. } in held {
+            let Some(judge) = self.keeper.judge() else { return };
+            self.notify(judge, sender.introduction());
+            let relay = self.members.get(&judge).and_then(|it| it.relay);
+            self.send(relay, ToBranch::Frame { to: judge, frame });
+        }
     }
 
     /// The replays that an uploaded snapshot may have to wait for.

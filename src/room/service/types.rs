@@ -8,7 +8,7 @@ use super::messages::{RelayId, ToBranch, ToRoom};
 use super::replay::Replay;
 use super::visitor::Visitor;
 use crate::raft::Blob;
-use crate::room::protocol::{Epoch, GuestId};
+use crate::room::protocol::{Epoch, GuestId, Position};
 
 /// Identifies a socket: the id of its first connection. A guest that enters again gets a new
 /// connection on the same socket.
@@ -54,6 +54,17 @@ impl Default for Config {
     }
 }
 
+/// A room that is stored as a state, without actions after it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Saved {
+    /// The end of its log.
+    pub end: Position,
+    /// The version of the app that has saved it.
+    pub version: u32,
+    /// A server has reported that it has mirrored this state.
+    pub is_mirrored: bool,
+}
+
 /// What a room needs from the servers that judge on demand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Demand {
@@ -62,6 +73,8 @@ pub enum Demand {
         /// Its log is empty.
         is_new: bool,
     },
+    /// It has users, who need no judge yet. A server may have work of its own there.
+    Optional(Saved),
     /// Only servers are left in it.
     Release,
 }
@@ -69,6 +82,8 @@ pub enum Demand {
 /// Something that happens to a room.
 #[derive(Clone, Debug)]
 pub enum Input {
+    /// An empty room may rest. This precedes the arrival of its first guest.
+    Saved(Saved),
     /// A guest has connected. Of a guest's two sockets, the one with the higher number stays.
     Connected(Visitor, usize),
     /// A guest brings pending work from this epoch; 0 if it does not know.

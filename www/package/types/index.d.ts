@@ -492,7 +492,10 @@ export interface Status {
   role: 'leader' | 'follower' | 'candidate' | 'learner' | 'judge' | 'guest'
   /** The current term. */
   term: number
-  /** The id of the current term's leader; `null` if this node knows of none. */
+  /**
+   * The id of the current term's leader; `null` if this node knows of none. In a saved room that
+   * nobody has edited yet, it is a placeholder for the server.
+   */
   leaderId: string | null
   /** The highest log index that this node knows to be committed. */
   commitIndex: number

@@ -37,6 +37,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/access.test.mjs",
     "tests/relay/backend-client.test.mjs",
     "tests/relay/capacity.test.mjs",
+    "tests/relay/resting-rooms.test.mjs",
     "tests/relay/full-rooms.test.mjs",
     "tests/relay/closed.test.mjs",
     "tests/relay/many-documents.test.mjs",

@@ -26,6 +26,7 @@ const OPERATORS: &[&str] = &[
     "relay/postgres.",
     "relay/nginx.",
     "relay/isolation.",
+    "relay/edit-streams-faults.",
 ];
 const SEARCHES: &[&str] = &[
     "sim/tests/model.",
@@ -38,7 +39,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [UPGRADE, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 32] = [
+const SEEDS: [(&str, &str); 33] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -69,6 +70,7 @@ const SEEDS: [(&str, &str); 32] = [
     ("browser/app-life.", "5"),
     ("browser/files-faults.", "10"),
     ("relay/app-server-faults.", "10"),
+    ("relay/edit-streams-faults.", "10"),
     ("relay/nothing-vanishes.", "200"),
     ("browser/nothing-vanishes", "30"),
 ];
