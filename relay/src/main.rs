@@ -6,8 +6,8 @@
 //! that were lost (`clusters`, `socket`). Who connects without one is a guest of a room, whose log the
 //! relay keeps (`room`).
 //!
-//! The folders for rooms, lower ones first: `tokens`, `bus`, `room`, `access`, `agents`, `services`,
-//! `guests`, `api`.
+//! The folders for rooms, lower ones first: `tokens`, `bus`, `room`, `access`, `agents`, `guests`,
+//! `services`, `api`.
 
 mod access;
 mod addresses;
@@ -46,6 +46,7 @@ use anyhow::{Context as _, bail};
 use clap::Parser as _;
 use tokio::net::TcpListener;
 use tokio::sync::{Mutex, watch};
+use tracing::Level;
 
 use crate::access::Revocations;
 use crate::addresses::Addresses;
@@ -90,7 +91,7 @@ struct Relay {
 #[tokio::main]
 async fn main() -> anyhow::Result<()> {
     let options = Options::parse();
-    log_to_stderr(options.log_format);
+    log_to_stderr(&options);
     let options = options.checked()?;
     if let Some(command) = &options.command {
         return tokio::task::block_in_place(|| commands::run(command, &options));
@@ -151,15 +152,16 @@ fn random() -> u64 {
 }
 
 /// Has everything that happens written to the standard error output.
-fn log_to_stderr(format: LogFormat) {
+fn log_to_stderr(options: &Options) {
     let colours = std::io::stderr().is_terminal();
     let log = tracing_subscriber::fmt()
+        .with_max_level(if options.quiet { Level::WARN } else { Level::INFO })
         .with_target(false)
         .with_ansi(colours)
         // Reporting that the log cannot be written, on a full disk, would panic.
         .log_internal_errors(false)
         .with_writer(std::io::stderr);
-    match format {
+    match options.log_format {
         LogFormat::Text => log.init(),
         LogFormat::Json => log.json().flatten_event(true).init(),
     }

@@ -181,6 +181,9 @@ pub(crate) struct Options {
     /// signal can save its rooms.
     #[arg(long, env = "CONFLUX_SIGNAL_DELAY", default_value_t = 0, hide = true)]
     pub(crate) signal_delay: u64,
+    /// Log only warnings and errors, because the parent reads nothing else.
+    #[arg(long, env = "CONFLUX_QUIET", hide = true)]
+    pub(crate) quiet: bool,
 
     #[command(flatten)]
     pub(crate) limits: Limits,

@@ -300,7 +300,7 @@ impl Room {
     }
 
     fn replay(&mut self, socket: SocketId, replay: Replay) {
-        let step = self.query(|log| Ok(Input::Replayed(replay.step(log)?).into()));
+        let step = self.query(|log| Ok(Input::Replayed(replay.steps(log)?).into()));
         let Some((outbox, task)) = self.sockets.get_mut(&socket) else { return };
         let outbox = outbox.clone();
         *task = JoinSet::new();

@@ -61,7 +61,9 @@ impl World {
         }
         let answer = match work {
             Work::Replay(replay) => {
-                let Ok(replay) = replay.step(&self.log);
+                // The relay takes several steps at once. Other seeds keep their recorded runs.
+                let take = if self.plan.has_rest() { Replay::steps } else { Replay::step };
+                let Ok(replay) = take(replay, &self.log);
                 Input::Replayed(replay)
             }
             Work::Request(Request::Append(prev, record)) => {

@@ -272,6 +272,7 @@ impl Branch {
             Stage::Restored => self.effects.push(Effect::Stop(StopReason::Superseded)),
             Stage::Damaged => self.effects.push(Effect::Stop(StopReason::Damaged)),
             Stage::CaughtUp(from) => {
+                *resume = Stage::Records(from);
                 self.to_owner.push(ToRoom::Enter { connection, from, has_read: true });
             }
             next => {

@@ -103,6 +103,22 @@ impl Replay {
         Ok(self)
     }
 
+    /// Takes steps until they have read as much as one may, so that a small room needs only one call.
+    ///
+    /// # Errors
+    /// When the log fails.
+    pub fn steps<L: Reader>(mut self, log: &L) -> Result<Self, L::Error> {
+        loop {
+            let before = self.output.len();
+            self = self.step(log)?;
+            let has_more = matches!(self.stage, Stage::Chunk(..) | Stage::Records(_));
+            let bytes: usize = self.output.iter().map(Blob::len).sum();
+            if !has_more || self.output.len() == before || bytes >= self.max_bytes / 2 {
+                return Ok(self);
+            }
+        }
+    }
+
     fn send(&mut self, message: FromRelay) {
         self.output.push(self.frames.one(self.visitor.guest, message));
     }

@@ -36,6 +36,8 @@ const SIGNAL_DELAY = 20_000
  * address, such as an office, can use 1,000 rooms, but cannot fill the server.
  */
 const LIMITS = ['--max-connections', '6000', '--max-rooms', '2000', '--max-per-address', '1500']
+/** All its traffic passes through this process's one thread, so more threads would only wake each other. */
+const DEFAULT_ENV = { TOKIO_WORKER_THREADS: '1', CONFLUX_QUIET: 'true' }
 const WAYS_OUT =
   '. If your deployment starts the new server before it stops the old one, set `waitForData`. Servers that run side by side need `database`, `bus` and `key`'
 
@@ -102,7 +104,7 @@ export class ChildRelay {
     ]
     // Detached, so that Ctrl-C reaches only this process, which may still need the relay.
     const child = spawn(program, flags, {
-      env: { ...env, CONFLUX_SIGNAL_DELAY: `${SIGNAL_DELAY}` },
+      env: { ...DEFAULT_ENV, ...env, CONFLUX_SIGNAL_DELAY: `${SIGNAL_DELAY}` },
       detached: true,
       windowsHide: true,
     })

@@ -59,8 +59,10 @@ export class RealInverses {
     this.#forget(key)
     this.#inverses.set(key, json)
     this.#size += key.length + json.length + OVERHEAD
+    if (this.#size <= MAX_SIZE) return
+    // Many at once, because finding a map's first key passes all that were deleted before it.
     for (const oldest of this.#inverses.keys()) {
-      if (this.#size <= MAX_SIZE) break
+      if (this.#size <= (7 / 8) * MAX_SIZE) break
       this.#forget(oldest)
     }
   }
