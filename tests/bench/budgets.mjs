@@ -3,21 +3,21 @@
 import {
   COLLECTIONS,
   DISK,
+  EDIT_CPU,
   FIRST_BURST,
   FIRST_DOWNLOAD,
   FIRST_VIEW,
   FOLLOWER,
   IMPORT,
-  ISOLATED_CPU,
   ITEM_DRAG,
   KEY_UPLOAD,
   LEADER,
   OWN,
   ROOM_EDIT,
-  SERVED_DOCUMENT,
   SIZES,
   SLOW,
-  STREAM_CPU,
+  STORING_PEER,
+  VISIT_CPU,
   TAB_EDIT,
   YJS,
   ofSize,
@@ -225,12 +225,16 @@ const networkBudgets = (find) => {
 
 /** @param {Find} find */
 const serverBudgets = (find) => {
-  /** @type {(label: string, what: string, limit: number) => Budget} */
-  const cpu = (label, what, limit) => {
-    const { ratio = NaN } = find('server', what, SERVED_DOCUMENT)
-    return budget(`A document’s server: CPU per ${label}, vs. Hocuspocus`, 'server', ratio, limit)
-  }
-  return [cpu('edit in a stream', STREAM_CPU, 1.7), cpu('isolated edit', ISOLATED_CPU, 2.5)]
+  /** @type {(what: string, who?: string) => number} */
+  const ratio = (what, who = 'Conflux') => find('capacity', what, who).ratio ?? NaN
+  /** @type {[string, number, number][]} */
+  const all = [
+    [`A document’s server: CPU per edit, vs. ${STORING_PEER}`, ratio(EDIT_CPU), 0.5],
+    ['The same, vs. one without storage', ratio(EDIT_CPU) / ratio(EDIT_CPU, 'Hocuspocus'), 2.5],
+    ['An edit with `validate`, vs. no time limit', ratio('with `validate`: CPU per edit'), 1.2],
+    ['A visit with one edit: CPU, vs. Hocuspocus', ratio(VISIT_CPU), 3.5],
+  ]
+  return all.map(([label, value, limit]) => budget(label, 'capacity', value, limit))
 }
 
 /** @param {Find} find */

@@ -1,6 +1,7 @@
 // What an edit and a visit cost a busy server, beside Hocuspocus.
 import { BUILDS } from './builds.mjs'
 import { PEER, addFigures, startTestbed, untilIdle, withCleanUp } from './server-testbed.mjs'
+import { STORING_PEER } from './summary.mjs'
 import { inTurn } from './table.mjs'
 
 export const compares =
@@ -9,9 +10,9 @@ export const compares =
   "with all their threads and without PostgreSQL's own. Conflux verifies a token, and stores each edit before it acknowledges it. " +
   'Hocuspocus has no authentication. Its SQLite extension saves after a pause by default, and each change with `debounce: 0`, in both ' +
   'cases after the acknowledgement. A visit opens an idle room and leaves, and counts until the server has left too. All servers get ' +
-  'their visits at the same time, and the figures include what a server uses while it is idle. Commits are the transactions that write.'
+  'their visits at the same time, and the figures include what a server uses while it is idle. Commits are the transactions that write. ' +
+  'Saves after a pause mostly fall between the turns of a server, and so do not count for an edit.'
 
-export const STORING_PEER = `${PEER} that stores each change`
 const PEERS = [
   { name: PEER },
   { name: `${PEER} with SQLite`, options: { sqlite: true } },
@@ -75,7 +76,10 @@ export default async (contest) => {
   }))
   const all = [...PEERS, ...documents, ...onPostgres]
   await withCleanUp((t) => measureEdits(t, contest, 'a document', all, STORING_PEER))
-  for (const [app, what] of Object.entries({ validated: 'with `validate`', reducer: 'a reducer' })) {
+  for (const [app, what] of Object.entries({
+    validated: 'with `validate`',
+    reducer: 'a reducer',
+  })) {
     const timed = BUILDS.map((build) => ({ ...build, app }))
     const free = { ...timed[0], name: NO_TIMEOUT, options: { methodTimeout: 0 } }
     await withCleanUp((t) => measureEdits(t, contest, what, [free, ...timed], NO_TIMEOUT))

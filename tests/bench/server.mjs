@@ -12,7 +12,7 @@ export const compares =
   'rows, each room has ten records, a user who changes a number, and one who watches. Conflux verifies a token and stores each edit. ' +
   'Hocuspocus has no authentication, and stores nothing. No app has a `validate`, and the document with a method makes its edits through ' +
   'it. In a stream, 20 rooms get 133 edits a second, and the servers take turns. Isolated edits are 1.5 s apart in each of 20 rooms, ' +
-  "and all servers run at the same time. CPU time is that of Node.js and the relay. Commits are the transactions that write, including the " +
+  'and all servers run at the same time. CPU time is that of Node.js and the relay. Commits are the transactions that write, including the ' +
   "relay's heartbeat on PostgreSQL. Writes are those of the Node.js server."
 
 const BASELINE = 'separate relay'

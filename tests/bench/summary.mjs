@@ -102,21 +102,37 @@ const rooms = (find) =>
         'Conflux',
       ],
       ['Server memory per active room', 'services', 'resident memory per active room', OWN],
-      [
-        'Changes at full speed in 1,000 rooms, on SQLite',
-        'server',
-        '1,000 rooms, 50 at full speed: changes',
-        'Conflux',
-      ],
     ].map(([label, contest, what, own]) => [
       label,
       ...[own, 'Hocuspocus'].map((who) => amount(find(contest, what, who))),
     ]),
   )
 
-export const SERVED_DOCUMENT = 'Conflux, document'
-export const STREAM_CPU = 'SQLite, a stream: Node.js CPU per edit'
-export const ISOLATED_CPU = 'SQLite, isolated edits: Node.js CPU per edit'
+export const EDIT_CPU = 'a document: CPU per edit'
+export const VISIT_CPU = 'a visit with one edit: CPU per visit'
+export const STORING_PEER = 'Hocuspocus that stores each change'
+
+/** @param {Find} find */
+const capacity = (find) =>
+  table(
+    ['Server CPU time', 'Conflux', 'Hocuspocus', 'Hocuspocus without storage'],
+    [
+      ['An edit', EDIT_CPU, 'Conflux', STORING_PEER],
+      ['The same on PostgreSQL, without its own time', EDIT_CPU, 'Conflux, PostgreSQL'],
+      ['A visit with one edit', VISIT_CPU, 'Conflux', 'Hocuspocus with SQLite'],
+      [
+        'A visit that only reads',
+        'a visit that only reads: CPU per visit',
+        'Conflux',
+        'Hocuspocus with SQLite',
+      ],
+    ].map(([label, what, own, peer]) => [
+      label,
+      ...[own, peer, peer && 'Hocuspocus'].map((who) =>
+        who ? amount(find('capacity', what, who)) : '',
+      ),
+    ]),
+  )
 
 /**
  * A size is the same in every run, so it keeps its digits.
@@ -216,7 +232,7 @@ const edit = (find) => {
 }
 
 /** The page's tables, by the names of their markers. */
-export const TABLES = { size, visits, workloads, edit, rooms }
+export const TABLES = { size, visits, workloads, edit, rooms, capacity }
 
 /** @param {Find} find */
 export const panels = (find) =>

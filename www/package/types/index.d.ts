@@ -493,8 +493,8 @@ export interface Status {
   /** The current term. */
   term: number
   /**
-   * The id of the current term's leader; `null` if this node knows of none. In a saved room that
-   * nobody has edited yet, it is a placeholder for the server.
+   * The id of the current term's leader; `null` if this node knows of none. In a saved room whose
+   * server has not joined yet, it is a placeholder.
    */
   leaderId: string | null
   /** The highest log index that this node knows to be committed. */
