@@ -74,6 +74,7 @@ const play = async (t, isSealed) => {
     SEAL_KEYS: 'a key that only this test uses to seal',
     CONFLUX_RELAY: path.join(cwd, 'relay.sh'),
     RUST_LOG: 'trace',
+    CONFLUX_QUIET: 'false',
   }
   const [servers, files] = [[], []]
   const startServer = async () => {
