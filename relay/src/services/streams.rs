@@ -48,10 +48,13 @@ struct Windows {
     writer: AtomicWaker,
 }
 
+/// Where the connection puts what arrives for a stream.
+type Inlet = (mpsc::UnboundedSender<Message>, Arc<Windows>);
+
 /// What the connection and its streams share.
 struct Shared {
     outbox: Outbox,
-    open: Mutex<HashMap<u32, (mpsc::UnboundedSender<Message>, Arc<Windows>)>>,
+    open: Mutex<HashMap<u32, Inlet>>,
 }
 
 impl Shared {

@@ -31,7 +31,7 @@ const LONGEST_SHUTDOWN = 10_000
 /** pm2 and systemd signal the relay too. It then waits so long for the server to close, in ms. */
 const SIGNAL_DELAY = 20_000
 /**
- * The server has a connection of its own to each open room. These limits hold 1,000 rooms with four
+ * The server's stream to each open room counts as a connection. These limits hold 1,000 rooms with four
  * users each, besides the rooms that are open for hooks and effects or have just been left. One
  * address, such as an office, can use 1,000 rooms, but cannot fill the server.
  */
