@@ -134,7 +134,9 @@ it('the performance page says who is ahead as the recorded run does', async () =
     ['a drag in an object of 10,000: paint in the other tab', 'Yjs', 'Conflux'],
     ['open a small room: time', 'Hocuspocus', 'Conflux'],
     ['resident memory per active room', 'Hocuspocus', 'conflux-wasm'],
-    ['SQLite, a stream: Node.js CPU per edit', 'Hocuspocus', 'Conflux, document'],
+    ['a document: CPU per edit', 'Conflux', 'Hocuspocus that stores each change'],
+    ['a document: CPU per edit', 'Hocuspocus with SQLite', 'Conflux'],
+    ['a visit with one edit: CPU per visit', 'Hocuspocus with SQLite', 'Conflux'],
   ])
     assert.ok(find(what, lower) < find(what, higher), `update docs/performance.md: ${what}`)
   const [small, large] = ['100', '20,000'].map((n) => find(`one field, list of ${n}`, 'Conflux'))
