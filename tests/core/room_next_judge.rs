@@ -79,6 +79,25 @@ fn a_new_connection_sends_it_again() {
 }
 
 #[test]
+fn what_the_relay_has_dropped_is_sent_again_on_the_same_connection() {
+    let mut guest = guest(true);
+    guest.perform(1);
+    assert_eq!(take_performs(&mut guest).len(), 1);
+    guest.hear(FromRelay::Judge { epoch: 1, judge: None });
+    guest.now += 60_000;
+    guest.begin(7, false);
+    // The judge answers the probe, and has not acknowledged the perform before it.
+    let probe = guest.sent.iter().find_map(|(_, packet)| match packet {
+        Packet::Store(Message { body: Body::Read { id }, .. }) => Some(*id),
+        _ => None,
+    });
+    let body = Body::ReadAt { id: probe.expect("a probe"), index: guest.end.index };
+    let packet = Packet::Store(Message { term: 7, body });
+    guest.handle(Input::Receive { from: 9, version: 1, packet });
+    assert_eq!(take_performs(&mut guest), [(9, 7)]);
+}
+
+#[test]
 fn a_perform_that_an_earlier_judge_may_have_run_is_not_sent() {
     // That judge has had it directly in the same epoch, or through the relay in a later one.
     for (was_at_rest, epoch) in [(false, 1), (true, 7)] {
