@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import path from 'node:path'
 import { it } from 'node:test'
+import { isDeepStrictEqual } from 'node:util'
 import vm from 'node:vm'
 import WebSocket from 'ws'
 import { createShared, entry } from '../node/documents.mjs'
@@ -197,10 +198,10 @@ it('a small edit takes few bytes in each direction, also after a reconnect', asy
   for (const round of ['first', 'reconnected']) {
     for (const [name, edit] of Object.entries(edits)) {
       const { up, down } = await usualBytes(ann, edit)
+      // Like the author's, each edit waits for the last: a key also names the unconfirmed ones.
       const watched = await usualBytes(bob, async (i) => {
-        const before = JSON.stringify(bob.get())
-        edit(i)
-        await eventually(() => JSON.stringify(bob.get()) !== before)
+        await ann.settled(edit(i))
+        await eventually(() => isDeepStrictEqual(bob.get(), ann.get()))
       })
       const sizes = `${round} ${name}: ${up} up, ${down} back, ${watched.down} to a watcher`
       t.diagnostic(sizes)
