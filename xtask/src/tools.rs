@@ -52,14 +52,9 @@ pub(crate) fn cargo<I: AsRef<OsStr>>(args: impl IntoIterator<Item = I>) -> Comma
 /// Makes such a command for all that runs natively; the lab is a page. Always for the same packages: which
 /// features their dependencies have depends on which packages are built, and with others they would be
 /// built again.
-pub(crate) fn native_optimized(options: &[&str]) -> Command {
-    cargo(options.iter().chain(&["--workspace", "--exclude", "conflux-lab"]))
-}
-
-/// The same without optimizing the core and the simulators. That takes about a minute, which pays
-/// off only if the simulators run.
 pub(crate) fn native(options: &[&str]) -> Command {
-    let mut cargo = native_optimized(options);
+    let mut cargo = cargo(options.iter().chain(&["--workspace", "--exclude", "conflux-lab"]));
+    // Optimizing these takes about a minute. The simulators have a profile of their own.
     for package in ["conflux-wasm", "conflux-sim", "libmimalloc-sys"] {
         cargo.arg(format!("--config=profile.dev.package.{package}.opt-level=0"));
     }

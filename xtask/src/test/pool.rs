@@ -14,8 +14,10 @@ use super::stages::Stage;
 use crate::process::Process;
 use crate::tools::{self, step};
 
-/// A file that takes longer hangs.
-const TIME_LIMIT: Duration = Duration::from_secs(20 * 60);
+/// A file that takes longer hangs. Those of `seeds` keep the processor busy, and share it.
+fn time_limit(stage: &str) -> Duration {
+    Duration::from_mins(if stage == "seeds" { 60 } else { 20 })
+}
 
 /// Runs a stage's tests. With `is_verbose`, prints their output as it arrives.
 pub(super) fn run(
@@ -91,7 +93,7 @@ impl Job {
         if is_verbose {
             print!("{}", String::from_utf8_lossy(&self.output[known..]));
         }
-        if status.is_none() && time < TIME_LIMIT {
+        if status.is_none() && time < time_limit(self.stage) {
             return Ok(None);
         }
         let mut output = String::from_utf8_lossy(&self.output).into_owned();

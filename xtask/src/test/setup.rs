@@ -10,7 +10,7 @@ use anyhow::Result;
 use super::catalog::Test;
 use super::stages::{BUNDLERS, Stage, UPGRADE};
 use crate::build::{self, Build};
-use crate::tools::{self, command, native, native_optimized, output, run, step};
+use crate::tools::{self, cargo, command, native, output, run, step};
 use crate::{lab, packaging, programs, releases, site, website};
 
 /// What has been built so far. Later stages reuse it.
@@ -52,7 +52,12 @@ impl Setup {
         let (natives, scripts): (Vec<_>, Vec<_>) = runnable.partition(|test| test.is_native());
         let has = |parts: &[&str]| scripts.iter().any(|test| test.matches(parts));
         if !natives.is_empty() {
-            self.executables = native_tests(compile_command(stage))?;
+            self.executables = native_tests(native(&["test"]))?;
+        }
+        if natives.iter().any(|test| test.path.starts_with("sim/")) {
+            // Thousands of seeds take a quarter of an hour for each file without optimization.
+            let seeded = ["test", "--profile", "sim", "-p", "conflux-sim", "-p", "conflux-tests"];
+            self.executables.extend(native_tests(cargo(seeded))?);
         }
         if stage.name == "seeds" {
             // Doctests compile as they run, so they stay out of the pool.
@@ -126,12 +131,6 @@ fn script(test: &Test) -> Command {
     };
     node.current_dir(tools::root()).args(["--test", "--test-reporter=spec", &test.path]);
     node
-}
-
-/// The `cargo test` that compiles a stage's Rust tests.
-fn compile_command(stage: &Stage) -> Command {
-    let simulates = stage.tests.iter().any(|test| test.path.starts_with("sim/"));
-    if simulates { native_optimized(&["test"]) } else { native(&["test"]) }
 }
 
 /// Builds the Rust tests. They run without Cargo, so that nothing compiles beside a browser.
