@@ -105,17 +105,26 @@ impl Outbox {
 
     /// Sends a frame, or closes the socket if too much waits for it. A single frame can be larger
     /// than the limit. So the largest one does not count.
+    ///
+    /// Several guests can upload faster than their judge reads. If that closed its socket, they would
+    /// all start again with the next judge, and none would finish. So their frames are dropped first.
     pub(crate) fn send(&self, frame: Frame) {
         if self.wake.is_closed() {
             return;
         }
         let mut waiting = lock(&self.queue.waiting);
         waiting.largest = waiting.largest.max(frame.bytes().len());
+        let limit = self.max.saturating_add(waiting.largest);
+        let is_crowded = waiting.frames.bytes() + frame.bytes().len() > limit - self.max / 8;
+        let is_guest = matches!(self.queue.protocol, Protocol::Flow { .. });
+        if is_guest && is_crowded && frame.is_resent_if_lost() {
+            return;
+        }
         let was_empty = match self.queue.protocol {
             Protocol::Flow { .. } => waiting.frames.push(frame),
             _ => waiting.frames.push_ordered(frame),
         };
-        if waiting.frames.bytes() > self.max.saturating_add(waiting.largest) {
+        if waiting.frames.bytes() > limit {
             self.queue.close(CloseReason::TooSlow);
         }
         drop(waiting);

@@ -79,7 +79,8 @@ impl Plan {
         self.seed >= Self::LIFE_CYCLE
     }
 
-    /// From this seed until [`Self::BANDWIDTH`], few guests can judge, and an empty room rests.
+    /// From this seed until [`Self::BANDWIDTH`], few guests can judge, an empty room rests, and
+    /// relays drop some messages between guests.
     pub const REST: u64 = 25_000_000;
 
     /// See [`Self::REST`].

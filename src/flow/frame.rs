@@ -74,6 +74,11 @@ impl Frame {
         &self.0.bytes
     }
 
+    /// Whether it goes from one guest's store or client to another's. They probe for what is lost.
+    pub fn is_resent_if_lost(&self) -> bool {
+        matches!(wire::peek(self.bytes().as_slice()), Some((_, [NODE, STORE, ..])))
+    }
+
     pub(super) fn kind(&self) -> Kind {
         self.0.kind
     }

@@ -1,17 +1,26 @@
 // All judges of a server share one connection to the relay, and one room's fate is its own.
 import assert from 'node:assert/strict'
-import { randomUUID } from 'node:crypto'
+import { randomBytes, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import net from 'node:net'
+import path from 'node:path'
 import { describe, it } from 'node:test'
+import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
+import { modulesDir } from '../modules.mjs'
 import { listening, visitor } from './app-server.mjs'
 import { call, connect, judgeToken, revoke, secured, sign } from './backend.mjs'
 import { idle, serve, user } from './service.mjs'
 import { KINDS, carriesStreams, recordsOf, toRecord } from './streams.mjs'
-import { eventually, numbers } from './support.mjs'
+import { eventually, join, numbers } from './support.mjs'
+
+const { Streams } = await import(pathToFileURL(path.join(modulesDir, 'streams.js')).href)
 
 const WINDOW = 256 << 10
+const SMALL_QUEUE = ['--max-queue', '1000000']
+
+const noise = (length) => randomBytes(length / 2).toString('hex')
+const sizeOf = (text) => text.length
 
 /** A WebSocket class, and each of its connections for streams with the records of each message. */
 const tap = () => {
@@ -36,6 +45,29 @@ const tap = () => {
   }
   return { Socket, connections }
 }
+
+/** Keeps back the credit that a tapped connection gives to the relay, until `release`. */
+const withholdCredit = (connection) => {
+  const [send, withheld] = [connection.send, []]
+  connection.send = (data) => {
+    if (typeof data === 'string') return send.call(connection, data)
+    for (const { kind, id, content } of recordsOf(data)) {
+      const record = toRecord(kind, id, content)
+      if (kind === KINDS.credit) withheld.push(record)
+      else send.call(connection, record)
+    }
+  }
+  const release = () => {
+    connection.send = send
+    for (const record of withheld) connection.send(record)
+  }
+  return { withheld, release }
+}
+
+const closeCodes = ({ received }) =>
+  received
+    .flat()
+    .flatMap(({ kind, content }) => (kind === KINDS.close ? content.readUInt16BE() : []))
 
 const idsIn = (message) => new Set(message.map(({ id }) => id))
 
@@ -115,8 +147,7 @@ describe("a server's connection to its relay", { timeout: 120_000, concurrency: 
     const [relay, { Socket, connections }] = [await secured(t), tap()]
     const service = await serve(t, relay, { WebSocket: Socket })
     const filler = user(t, relay, 'doc-large')
-    const noise = () => numbers(1, 25_000).map(() => randomUUID())
-    for (const _ of numbers(1, 4)) await filler.perform('append', [noise().join('')])
+    for (const _ of numbers(1, 4)) await filler.perform('append', [noise(900_000)])
     await filler.close()
     await idle(service)
 
@@ -124,15 +155,7 @@ describe("a server's connection to its relay", { timeout: 120_000, concurrency: 
     await small.perform('append', [1])
     const [connection] = connections
     // Without credit, the large room's download stops.
-    const [send, withheld] = [connection.send, []]
-    connection.send = (data) => {
-      if (typeof data === 'string') return send.call(connection, data)
-      for (const { kind, id, content } of recordsOf(data)) {
-        const record = toRecord(kind, id, content)
-        if (kind === KINDS.credit) withheld.push(record)
-        else send.call(connection, record)
-      }
-    }
+    const { withheld, release } = withholdCredit(connection)
     connection.received.length = 0
     const appended = user(t, relay, 'doc-large').perform('append', ['last'])
     await eventually(() => withheld.length > 0)
@@ -140,10 +163,49 @@ describe("a server's connection to its relay", { timeout: 120_000, concurrency: 
     const bytes = connection.received.flat().reduce((sum, it) => sum + it.content.length, 0)
     assert.ok(bytes < 1.5 * WINDOW, `${bytes} bytes`)
 
-    connection.send = send
-    for (const record of withheld) connection.send(record)
+    release()
     assert.equal(await appended, 'last')
     assert.deepEqual([connections.length, service.errors], [1, []])
+  })
+
+  it('keeps the stream of a judge that reads more slowly than its users upload', async (t) => {
+    const [relay, { Socket, connections }] = [await secured(t, SMALL_QUEUE), tap()]
+    const service = await serve(t, relay, { WebSocket: Socket, methods: { size: sizeOf } })
+    const writers = numbers(1, 8).map(() => user(t, relay))
+    await Promise.all(writers.map((it) => it.perform('size', ['a'])))
+    const { release } = withholdCredit(connections[0])
+    const performed = Promise.all(writers.map((it) => it.perform('size', [noise(300_000)])))
+    // Presence follows the performs, so the relay then has them all.
+    await new Promise(setImmediate)
+    for (const each of writers) each.presence.set({ hasSent: true })
+    await eventually(() => writers[0].presence.all().length === writers.length)
+    release()
+    await performed
+    await writers[0].read()
+    const sizes = [1, 300_000].flatMap((size) => writers.map(() => size))
+    assert.deepEqual([writers[0].getState(), closeCodes(connections[0])], [sizes, []])
+    assert.deepEqual(service.errors, [])
+  })
+
+  it('closes only the stream whose queue overflows', async (t) => {
+    const [relay, { Socket, connections }] = [await secured(t, SMALL_QUEUE), tap()]
+    await serve(t, relay)
+    const writer = user(t, relay)
+    await writer.perform('append', [0])
+    const streams = new Streams({ url: relay.url, WebSocket: Socket, token: judgeToken })
+    t.after(() => streams.close())
+    const [slow, other] = ['doc-1', 'doc-2'].map((room) =>
+      join(t, relay, { room, token: judgeToken(), WebSocket: streams.WebSocket }),
+    )
+    slow.on('error', () => {})
+    await Promise.all([slow.ready, other.ready])
+    const { release } = withholdCredit(connections[0])
+    for (const _ of numbers(1, 8)) await writer.perform('append', [noise(300_000)])
+    await relay.logged(/code=4408/)
+    release()
+    await Promise.all([slow.read(), other.perform('append', [1])])
+    assert.equal(slow.getState().length, 9)
+    assert.deepEqual([connections.length, closeCodes(connections[0]).length], [1, 1])
   })
 
   it('is replaced when it goes silent, and its rooms go on', async (t) => {

@@ -51,8 +51,7 @@ const ROUTES: &str = "use GET /api/rooms, GET, PUT or DELETE /api/rooms/NAME, \
                       POST /api/rooms/NAME/perform or \
                       POST /api/revocations, and write a / in NAME as %2F";
 
-/// How many bytes of performs may be on their way to one judge. More would overflow its queue, and
-/// disconnect it.
+/// How many bytes of performs may be on their way to one judge. More would not fit in its queue.
 pub(crate) fn max_perform_bytes(limits: &Limits) -> usize {
     limits.max_queue - limits.max_queue / 8
 }

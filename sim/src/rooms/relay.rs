@@ -148,6 +148,14 @@ impl World {
         if let Frame::FromRelay(FromRelay::Chunk(chunk)) = &frame {
             self.stats.loaded += u64::from(chunk.number + 1 == chunk.count);
         }
+        // A relay drops these if their receiver's queue is nearly full.
+        if matches!(frame, Frame::Packet { packet: Packet::Store(_), .. })
+            && self.plan.has_rest()
+            && self.healed.is_none()
+            && self.rng.random_ratio(1, 20)
+        {
+            return;
+        }
         // No relay should drop entries, but a guest that misses some must enter again.
         let has_entries = matches!(&frame, Frame::FromRelay(FromRelay::Records(records))
             if matches!(records[0].record.content, Content::Entries(_)));
