@@ -4,7 +4,8 @@ import { describe, it } from 'node:test'
 import WebSocket from 'ws'
 import { needs } from '../needs.mjs'
 import { until } from '../node/support.mjs'
-import { commitsIn, listening, visitor } from './app-server.mjs'
+import * as privateApp from '../private-app.mjs'
+import { commitsIn, entry, listening, visitor } from './app-server.mjs'
 import { call, judgeToken, revoke, secured, sign } from './backend.mjs'
 import { processSockets } from './builds.mjs'
 import { postgres, redis } from './servers.mjs'
@@ -35,6 +36,9 @@ const awaitAnnouncements = async (t, relay, service, options) => {
 
 const stateOf = async (relay) =>
   (await call(relay, 'GET /api/rooms/{room}/state', { token: judgeToken() })).body.state
+
+const lacksJudge = async (server) =>
+  (await server.fetch('/api/rooms/r/state?start=false')).status === 503
 
 describe('a room at rest', { timeout: 120_000, concurrency: 4 }, () => {
   it('is read without a judge or a commit, until somebody edits', async (t) => {
@@ -153,15 +157,29 @@ describe('a room at rest', { timeout: 120_000, concurrency: 4 }, () => {
   it("is current for a server's `read` and `perform`, whose result its readers get", async (t) => {
     const server = await listening(t, { idleTimeout: 0 })
     await server.perform('r', 'append', [1])
-    const start = () => server.fetch('/api/rooms/r/state?start=false')
-    await eventually(async () => (await start()).status === 503)
+    await eventually(() => lacksJudge(server))
     const reader = visitor(t, server.site, 'ann')
     await reader.ready
-    assert.equal((await start()).status, 503)
+    assert.ok(await lacksJudge(server))
     assert.deepEqual((await server.read('r')).state, [1])
     await server.perform('r', 'append', [2])
     await reader.read()
     assert.deepEqual([reader.getState(), server.errors], [[1, 2], []])
+  })
+
+  it('shows a private view to a user who only reads', async (t) => {
+    const { methods, reduce, view, recordView } = privateApp
+    const sealKeys = ['a key for sealing, which only this test uses']
+    const server = await listening(t, { methods, reduce, view, sealKeys, idleTimeout: 0 })
+    const author = visitor(t, server.site, 'ann', {}, { reduce })
+    await author.perform('hide', ['mine'])
+    await author.close()
+    await eventually(() => lacksJudge(server))
+    const reader = visitor(t, server.site, 'ann', {}, { reduce })
+    await reader.ready
+    assert.ok(await lacksJudge(server))
+    await recordView((await entry('view.js')).watchView, reader).shows('mine')
+    assert.deepEqual(server.errors, [])
   })
 
   const skip = needs('postgres', 'openssl', 'redis')
