@@ -56,6 +56,20 @@ for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 3); seed++) {
   })
 }
 
+it('loads the whole document, in whatever order a compaction has left its updates', () => {
+  for (let seed = 1; seed <= 300; seed++) {
+    const [random, doc, groups] = [new Random(seed), new Y.Doc(), [[], [], [], []]]
+    doc.on('update', (update) => random.pick(groups).push(update))
+    for (const letter of 'abcdefghijklmnop') {
+      doc.clientID = random.between(1, 5)
+      doc.getText().insert(random.between(0, doc.getText().length), letter)
+    }
+    const updates = groups.map((group) => Y.mergeUpdates(group).toBase64())
+    const loaded = entry.toDoc({ updates, count: updates.length, tail: 0, uploads: {} })
+    assert.equal(loaded.getText().toString(), doc.getText().toString(), `seed ${seed}`)
+  }
+})
+
 it('drops a large deletion without a further edit, also if its author leaves at once', async (t) => {
   const [bob, ann] = [open(t), open(t)]
   ann.text.insert(0, `kept${'secret'.repeat(50_000)}`)

@@ -52,6 +52,16 @@ export const updatesAfter = (before, log) => {
 }
 
 /**
+ * Yjs never retries two updates that each wait for a part of the other, although they apply as one.
+ * @param {Y.Doc} doc
+ */
+const retryWaiting = (doc) => {
+  const waiting = doc.store.pendingStructs
+  doc.store.pendingStructs = null
+  if (waiting) call(() => Y.applyUpdateV2(doc, waiting.update))
+}
+
+/**
  * Applies updates as remote ones. A corrupt one must not block the rest.
  * @type {(updates: string[], doc?: Y.Doc, origin?: unknown) => Y.Doc}
  */
@@ -65,7 +75,11 @@ export const load = (updates, doc = new Y.Doc(), origin = null) => {
       call(() => Y.applyUpdate(doc, fromBase64(update)))
     }
   }
-  Y.transact(doc, applyAll, origin, false)
+  const applyAndRetry = () => {
+    applyAll()
+    retryWaiting(doc)
+  }
+  Y.transact(doc, applyAndRetry, origin, false)
   return doc
 }
 
