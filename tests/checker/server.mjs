@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
+import { renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { folderWith, program } from '../relay/support.mjs'
 
@@ -58,7 +58,9 @@ export const startServer = async (t, origins = []) => {
     /** As the manual says: change what `authorize` returns, then revoke. */
     async setRole(room, user, role) {
       roles[`${room}/${user}`] = role
-      writeFileSync(rolesFile, JSON.stringify(roles))
+      // The server reads the file at any time.
+      writeFileSync(`${rolesFile}.new`, JSON.stringify(roles))
+      renameSync(`${rolesFile}.new`, rolesFile)
       assert.equal(await ask('revoke', { sub: user, room }), 200)
     },
   }

@@ -140,6 +140,8 @@ export class Faults {
       this.#reload(page)
     }
     page.enter(() => page.node.destroy().then(leave, (error) => {
+      // A real page runs nothing after it has crashed.
+      if (page.isDead) return
       const isExplained = error.code === 'STORAGE_FAILED' && (page.quotaErrors > 0 || page.transientErrors > 3 || page.isBlocked)
       if (!isExplained) this.world.fail(page, 'cannot destroy the cluster', error)
       leave()
