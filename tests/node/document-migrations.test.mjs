@@ -23,6 +23,10 @@ const forEachCard = (convert) => ({
 describe('an unsent edit of a text', () => {
   const merge = { 'cards.*.text': { kind: 'text' } }
   const long = 'word '.repeat(100)
+  const renamed = {
+    merge: { 'cards.*.body': { kind: 'text' } },
+    ...forEachCard(({ id, text }) => ({ id, body: text })),
+  }
 
   it('applies after its rule was added', async (t) => {
     const edits = [
@@ -41,14 +45,7 @@ describe('an unsent edit of a text', () => {
   for (const [name, v2, key] of [
     ['another version', { merge }, 'text'],
     ['its rule was removed', {}, 'text'],
-    [
-      'its property was renamed',
-      {
-        merge: { 'cards.*.body': { kind: 'text' } },
-        ...forEachCard(({ id, text }) => ({ id, body: text })),
-      },
-      'body',
-    ],
+    ['its property was renamed', renamed, 'body'],
   ])
     it(`merges after ${name}`, async (t) => {
       const [edits, unseen] = [[change(0, { text: 'one!' })], change(0, { text: 'only one' })]
@@ -59,13 +56,22 @@ describe('an unsent edit of a text', () => {
 
   it('stays exact if typing has corrected a word', async (t) => {
     const edits = [change(0, { text: 'on' }), change(0, { text: 'only' })]
-    const v2 = {
-      merge: { 'cards.*.body': { kind: 'text' } },
-      ...forEachCard(({ id, text }) => ({ id, body: text })),
-    }
     const unseen = change(0, { text: 'ne' })
-    const result = await release(t, { data: { cards }, edits, unseen, v1: { merge }, v2 })
+    const result = await release(t, { data: { cards }, edits, unseen, v1: { merge }, v2: renamed })
     assert.deepEqual([result.unsent.length, result.after.cards[0].body], [1, 'nly'])
+  })
+
+  it("stays exact if the page has stored another user's later edit of that word", async (t) => {
+    const result = await release(t, {
+      data: { cards },
+      edits: [change(0, { text: 'oXne' }), change(0, { text: 'oXneY' })],
+      unseen: change(0, { text: 'on1e' }),
+      isSavedLate: true,
+      meanwhile: change(0, { body: 'o1e' }),
+      v1: { merge },
+      v2: renamed,
+    })
+    assert.deepEqual([result.unsent.length, result.after.cards[0].body], [1, 'oX1eY'])
   })
 })
 

@@ -1,6 +1,7 @@
 // Converts the changes that an older version of the app has stored and not sent. Each change is
 // applied to a state of that version. The states before and after it are migrated, and their
 // difference becomes the new change.
+import { rangesOf, runsFrom, stepsOf } from '../../addons/text/ranges.js'
 import { afterOthers } from '../../common/schedule.js'
 import { CHANGE } from '../data/change.js'
 import { Converter } from '../data/converter.js'
@@ -16,10 +17,12 @@ import { valuesAfter } from '../merge/migrated-edit.js'
 import { MigrationRuns } from '../merge/migration-runs.js'
 import { splitRuns } from '../merge/runs.js'
 import { applySteps, textEditsIn } from '../merge/text-edits.js'
+import { historyOf } from '../merge/text-history.js'
 import { applyChange } from '../patches/patch-change.js'
 import { replacement } from '../patches/patch.js'
 import { inverseOf, tryChange } from './try-change.js'
 
+/** @import { TextHistory } from '../../addons/text/spans.js' */
 /** @import { MigrateChanges } from '../../storage/journals/migration.js' */
 /** @import { Freshness, Written } from '../data/change.js' */
 /** @import { Defaults } from '../data/defaults.js' */
@@ -27,6 +30,7 @@ import { inverseOf, tryChange } from './try-change.js'
 /** @import { Migration } from '../merge/migration-runs.js' */
 /** @import { Edit, PackedEdit } from '../merge/operations.js' */
 /** @import { AuthoredValues } from '../merge/authored-values.js' */
+/** @import { TextEdit } from '../merge/text-history.js' */
 /** @import { Model } from '../node/node-options.js' */
 /** @import { Applied } from './try-change.js' */
 /**
@@ -78,17 +82,23 @@ const reuseKeys = (edits) => {
 /**
  * Gives converted text edits the ids of the originals, by which later edits refer to them. An edit
  * that carries its author's text keeps doing so. If `migrate` has left the text as it was, the edit
- * also keeps its exact steps, which a comparison would widen to whole words.
- * @type {(edits: Edit[], original: Edit[], before: Slices) => Edit[]}
+ * also keeps the exact steps that it took in the old state, which a comparison would widen to whole
+ * words.
+ * @type {(edits: Edit[], applied: Applied, before: Slices) => Edit[]}
  */
-const withTextIds = (edits, original, before) => {
-  const texts = textEditsIn(original)
+const withTextIds = (edits, applied, before) => {
+  const texts = textEditsIn(splitRuns(applied.change.edits ?? []))
+  /** @type {(state: Slices, edit: TextEdit) => TextHistory} */
+  const textIn = (state, { path }) => historyOf(new Draft(state).find(path))
   return edits.map((edit) => {
     const old = edit.op === 'text' && texts.shift()
     if (!old) return edit
-    const base = new Draft(before).find(edit.path)?.value ?? ''
-    const isSame = old.expects === edit.expects && applySteps(base, old) === applySteps(base, edit)
-    const steps = isSame ? old.steps : edit.steps
+    const base = textIn(before, edit).text
+    const [{ text, revision }, next] = [textIn(applied.before, old), textIn(applied.state, old)]
+    const isSame = text === base && next.text === applySteps(base, edit)
+    const steps = isSame
+      ? stepsOf(text, next.text, rangesOf(runsFrom(next, { revision, seen: [] }, text)))
+      : edit.steps
     return { ...edit, id: old.id, steps, ...(old.base !== undefined && { base }) }
   })
 }
@@ -185,7 +195,7 @@ class Conversion {
     const after = this.#runsOn(old.state)
     if (Object.keys(after.first).length !== this.#parts.length)
       throw new Error('it changes which synced paths have a value')
-    const converted = undo?.converted ?? this.#rewrite(change, after)
+    const converted = undo?.converted ?? this.#rewrite(old, after)
     // The next conversion finds items by their position in both states.
     if (!after.hasSameItems(readParts(this.#parts, converted.state)))
       throw new Error('it has another result after `migrate`')
@@ -223,9 +233,9 @@ class Conversion {
     return old && converted && { old, converted }
   }
 
-  /** @type {(change: Action, after: MigrationRuns) => Applied} */
-  #rewrite(change, after) {
-    const parts = this.#parts
+  /** @type {(old: Applied, after: MigrationRuns) => Applied} */
+  #rewrite(old, after) {
+    const [parts, { change }] = [this.#parts, old]
     const original = splitRuns(change.edits ?? [])
     const unchanged = this.#tryUnchanged(change)
     /** @param {Slices} values */
@@ -243,7 +253,7 @@ class Conversion {
     // than this browser's copy, the same id may name a different item there.
     const isBlind = ids.some((id) => derivedIds.has(id))
     const freshness = isBlind ? 'early' : freshnessOf(change, original)
-    const edits = this.#write(values, freshness, original)
+    const edits = withTextIds(this.#write(values, freshness, original), old, this.#state)
     const kept = pick(
       change,
       ['label', 'id', 'reverts'].filter((key) => key in change),
@@ -270,7 +280,8 @@ class Conversion {
     const writer = new MergeWriter({ parts, merge, defaults: [] }, () => {}, reuseKeys(original))
     writer.show(this.#state, dispatch.before)
     const written = /** @type {Written} */ (writer.write(parts, dispatch, options))
-    const edits = withTextIds(Object(written.fields).edits ?? [], original, this.#state)
+    /** @type {Edit[]} */
+    const edits = Object(written.fields).edits ?? []
     // If `migrate` numbers the items, another page's new item may have the same id, so each `add`
     // is guarded. `bases` is left out, so that the judge reports every edit whose item it does not
     // find.
