@@ -1,4 +1,4 @@
-// The document recipes of rooms.md, loading.md, instant.md, saving.md, presence.md, undo.md and
+// The document recipes of rooms.md, life-of-a-change.md, life-of-a-change.md, life-of-a-change.md, presence.md, undo.md and
 // testing.md, as they are written, with a real server.
 /* global alerts, board, recipe */
 import assert from 'node:assert/strict'
@@ -116,7 +116,7 @@ const stored = (page) =>
 
 const LOADING = rendering(await code('loading', '// App.jsx'), '<App />')
 
-it('loading.md never shows an empty list, and says when the page is outdated or stopped', async (t) => {
+it('life-of-a-change.md never shows an empty list, and says when the page is outdated or stopped', async (t) => {
   const versioned = TABS.replace('initial:', 'version: +localStorage.version || 1, initial:')
   const { open } = await setUp(t, { './board.js': versioned, main: LOADING })
   const page = await open()
@@ -139,7 +139,7 @@ it('loading.md never shows an empty list, and says when the page is outdated or 
   await shows(newer, 'cannot be opened')
 })
 
-it('loading.md shows a shared link before the engine has loaded', async (t) => {
+it('life-of-a-change.md shows a shared link before the engine has loaded', async (t) => {
   const modules = { './board.js': await code('loading', 'firstView'), main: LOADING }
   const seed = () => ({ cards: [{ id: 'a', text: 'milk' }] })
   const { open, context, server } = await setUp(t, modules, { seed })
@@ -148,7 +148,7 @@ it('loading.md shows a shared link before the engine has loaded', async (t) => {
   await shows(await open(), 'milk')
 })
 
-it('loading.md shows a message without the engine, and on plain HTTP', async (t) => {
+it('life-of-a-change.md shows a message without the engine, and on plain HTTP', async (t) => {
   const { origin, context } = await setUp(t, { './board.js': TABS, main: LOADING })
   await context.route('**/*.wasm', (route) => route.abort())
   // The document also reports its error as an uncaught one.
@@ -194,7 +194,7 @@ it('rooms.md shows an outage, a denial and a deleted room', async (t) => {
   await shows(page, 'no longer available')
 })
 
-it('instant.md shows an edit at once, shares a slider, and reports a rejection', async (t) => {
+it('life-of-a-change.md shows an edit at once, shares a slider, and reports a rejection', async (t) => {
   const player = await code('instant', '// player.ts')
   const { open } = await setUp(t, {
     './player.js': player.replace('console.log(', 'globalThis.first = ('),
@@ -209,7 +209,7 @@ it('instant.md shows an edit at once, shares a slider, and reports a rejection',
   assert.equal(await alerted(page), 'Too loud')
 })
 
-it('saving.md counts unsaved changes, also of other rooms, and reports a stored one', async (t) => {
+it('life-of-a-change.md counts unsaved changes, also of other rooms, and reports a stored one', async (t) => {
   const main = rendering(await code('saving', '// Saved.jsx'), '<Saved />')
   const board = BOARD.replace("room: 'board'", "room: localStorage.room ?? 'board'")
   const validate = (_change, _state, _performer, { cards }) => cards.length < 2 || 'Only one card'
@@ -239,7 +239,7 @@ it('saving.md counts unsaved changes, also of other rooms, and reports a stored 
   assert.equal(await page.evaluate('board.get().cards.length'), 1)
 })
 
-it('saving.md gives back what was typed and added offline, until the user closes it', async (t) => {
+it('life-of-a-change.md gives back what was typed and added offline, until the user closes it', async (t) => {
   const shared = { initial: { cards: [] }, merge: { 'cards.*.text': { kind: 'text' } } }
   const modules = {
     './board.js': BOARD.replace('initial:', `merge: ${JSON.stringify(shared.merge)}, initial:`),
@@ -293,7 +293,7 @@ const setUpSeats = async (t) => {
   return setUp(t, { './boards.js': boards, main }, { shared: new Function(`return ${SEATS}`)() })
 }
 
-it('saving.md sends the offline work of rooms that the user does not open again', async (t) => {
+it('life-of-a-change.md sends the offline work of rooms that the user does not open again', async (t) => {
   const { open, connection, server } = await setUpSeats(t)
   const page = await open()
   await page.evaluate('recipe.openBoard().ready()')
@@ -312,7 +312,7 @@ it('saving.md sends the offline work of rooms that the user does not open again'
   assert.equal(await alerted(next), 'Seat 7 is taken')
 })
 
-it('saving.md is right that users can edit a room that was created offline', async (t) => {
+it('life-of-a-change.md is right that users can edit a room that was created offline', async (t) => {
   const { open, connection, server } = await setUpSeats(t)
   connection.set('down')
   const page = await open()
@@ -331,7 +331,7 @@ it('saving.md is right that users can edit a room that was created offline', asy
   assert.deepEqual(await next.evaluate(() => alerts), [])
 })
 
-it('saving.md is right about a document without storage that closes during an outage', async (t) => {
+it('life-of-a-change.md is right about a document without storage that closes during an outage', async (t) => {
   const main = "import './board.js'; export * from 'conflux-wasm/background'"
   const board = BOARD.replace('initial:', "storage: 'memory', initial:")
   const { open, connection } = await setUp(t, { './board.js': board, main }, {})

@@ -345,7 +345,7 @@ it('unsent work is found without a URL if the server has the default path', asyn
 })
 
 /**
- * Serves the cards of docs/document-methods.md, and opens them as Ann on a new device that gets
+ * Serves the cards of docs/methods.md, and opens them as Ann on a new device that gets
  * no answer from the server until `connect()`. `verdicts` has what `onPerform` got.
  */
 const openUnconnected = async (t, offline) => {

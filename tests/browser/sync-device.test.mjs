@@ -333,8 +333,8 @@ it("a logout clears the store's rooms in a page that has not connected", async (
   assert.equal(await hasCopy(page, 'dashboard'), false)
 })
 
-it('docs/saving.md: a logout resets the store, and empties the copies of all rooms', async (t) => {
-  const { code } = (await snippets('docs/saving.md')).find(({ code }) => code.includes('signOut'))
+it('docs/life-of-a-change.md: a logout resets the store, and empties the copies of all rooms', async (t) => {
+  const { code } = (await snippets('docs/life-of-a-change.md')).find(({ code }) => code.includes('signOut'))
   const [room, other] = ['recipe', 'recipe-other']
   const device = await newDevice(t, room)
   const page = await work(device, "add('private')")

@@ -57,8 +57,8 @@ for (const offline of [undefined, 'named']) {
   })
 }
 
-it("docs/saving.md: Bob does not send Ann's work", async (t) => {
-  const { code } = (await snippets('docs/saving.md')).find(({ code }) => code.includes('signOut'))
+it("docs/life-of-a-change.md: Bob does not send Ann's work", async (t) => {
+  const { code } = (await snippets('docs/life-of-a-change.md')).find(({ code }) => code.includes('signOut'))
   const signOut = `(async ({ logout }, fetch) => {
     ${code.replace(/^import .*|^export /gm, '')}
     await signOut()

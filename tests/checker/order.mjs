@@ -12,7 +12,7 @@ const findSwapped = (mark, others, row, laterRow) => {
   return inBoth.find((other) => side(row, other) !== side(laterRow, other))
 }
 
-/** A new item names its two neighbours, and goes last if both are gone: see docs/sync.md. */
+/** A new item names its two neighbours, and goes last if both are gone: see docs/merging.md. */
 const hasLostNeighbours = (mark, row, laterRow) =>
   laterRow.at(-1) === mark &&
   [-1, 1].map((side) => row[row.indexOf(mark) + side]).every((it) => it && !laterRow.includes(it))

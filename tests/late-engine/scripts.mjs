@@ -2,7 +2,7 @@
 // state, undo steps and rejections with a late engine as with a loaded one. This file runs in Node.js
 // and in a page.
 //
-// The scripts avoid the differences that docs/loading.md lists: none reads the result of a method,
+// The scripts avoid the differences that docs/life-of-a-change.md lists: none reads the result of a method,
 // form or undo, and none saves a form during a held gesture.
 import { generator } from '../node/random-edits.mjs'
 

@@ -1,4 +1,4 @@
-// The document recipes of testing.md, instant.md and collections.md, as they are written.
+// The document recipes of testing.md, life-of-a-change.md and reducers.md, as they are written.
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { it } from 'node:test'
@@ -21,7 +21,7 @@ it('the tests of docs/testing.md pass, and their process ends', async () => {
   assert.match(stdout, /# pass 2\n# fail 0/)
 })
 
-it('docs/instant.md folds offline performs with `latest` and `combine`', async (t) => {
+it('docs/life-of-a-change.md folds offline performs with `latest` and `combine`', async (t) => {
   const { ann } = await openDocuments(t, {
     initial: { volume: 0, position: 0 },
     methods: {
@@ -43,7 +43,7 @@ it('docs/instant.md folds offline performs with `latest` and `combine`', async (
   assert.deepEqual([ann.getState(), ann.rejected], [{ volume: 1000, position: 5 }, []])
 })
 
-it('docs/instant.md is right about `optimistic: false` and the size limit', async (t) => {
+it('docs/life-of-a-change.md is right about `optimistic: false` and the size limit', async (t) => {
   const { ann } = await openDocuments(t, {
     initial: { paid: 0, text: '' },
     methods: { pay: (paid) => ({ paid }) },
@@ -56,7 +56,7 @@ it('docs/instant.md is right about `optimistic: false` and the size limit', asyn
   assert.deepEqual([ann.get(), ann.rejected], [{ paid: 7, text: '' }, ['TOO_LARGE']])
 })
 
-it('docs/collections.md merges concurrent edits of a list', async (t) => {
+it('docs/reducers.md merges concurrent edits of a list', async (t) => {
   const code = `${await recipe('collections', '// shapes.ts')}; return { add, move }`
   const { ann, bob } = await openDocuments(t, { initial: { shapes: [] } })
   const [asAnn, asBob] = [ann, bob].map((page) => new Function('createShared', code)(() => page))

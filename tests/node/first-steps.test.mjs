@@ -1,4 +1,4 @@
-// The first examples of docs/concepts.md, docs/typescript.md and docs/errors.md, and what the
+// The first examples of docs/reducers.md, docs/methods.md and docs/errors.md, and what the
 // guides say about a document's mutations and conflicts.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'

@@ -123,7 +123,7 @@ describe('the guide', () => {
 
   it('shows a React component that has a node of its own, of which a server renders nothing yet', async () => {
     const esbuild = await import('esbuild')
-    const [board] = await snippets('docs/frameworks.md', 'tsx')
+    const [board] = await snippets('docs/reducers.md', 'tsx')
     const { code } = await esbuild.transform(board.code, { loader: 'tsx', jsx: 'automatic' })
     const out = await run('board.js', `
       import { createElement } from 'react'

@@ -21,7 +21,7 @@ for (const [name, order, changes] of [
   ['are one change and one undo step', ['left', 'right', 'count'], ['7/3']],
   ['are split by a perform between them', ['left', 'count', 'right'], ['7/0', '7/3']],
 ])
-  it(`sync.md, undo.md: the edits of one handler ${name}`, async (t) => {
+  it(`merging.md, undo.md: the edits of one handler ${name}`, async (t) => {
     const validated = []
     const describe = ({ left, right }) => `${left}/${right}`
     const { ann } = await openDocuments(t, {
@@ -41,7 +41,7 @@ for (const [name, order, changes] of [
     assert.deepEqual(await undoAll(ann, describe), ['10/0', ...changes.slice(0, -1)].reverse())
   })
 
-it("README, instant.md: an edit shows at once, and a method's result once the engine has loaded", async (t) => {
+it("README, life-of-a-change.md: an edit shows at once, and a method's result once the engine has loaded", async (t) => {
   const { create } = await openDocuments(t, { initial: { title: '', moves: 0 }, methods })
   const page = create()
   page.set('title', 'Plan')

@@ -1,6 +1,6 @@
 // Tests that programs written for the npm package `conflux` 1.1.8 run on this one when only the module's name is
 // changed. The programs are the original's own tests and the examples of its README, as npm delivers them. Differences
-// on purpose are listed in docs/upgrading.md and tested at the end.
+// on purpose are listed in docs/fixed-clusters.md and tested at the end.
 import assert from 'node:assert/strict'
 import { execFile, spawn } from 'node:child_process'
 import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'

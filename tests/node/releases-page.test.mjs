@@ -1,4 +1,4 @@
-// The examples of docs/releases.md and docs/migrations.md. upgrades.test.mjs runs the one with `migrateAction`.
+// The examples of docs/migrations.md and docs/migrations.md. upgrades.test.mjs runs the one with `migrateAction`.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { it } from 'node:test'

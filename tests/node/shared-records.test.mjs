@@ -175,7 +175,7 @@ it('in Solid, the id can be an accessor', async (t) => {
 })
 
 it("the guide's list works as written", async (t) => {
-  const blocks = await snippets('docs/shared-state.md', 'jsx')
+  const blocks = await snippets('docs/documents.md', 'jsx')
   const { code } = blocks.find(({ code }) => code.includes('useSharedIds'))
   const { ann, bob } = await openDocuments(t, { initial: { todos: [] } })
   globalThis.createShared = () => ann

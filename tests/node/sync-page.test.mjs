@@ -1,4 +1,4 @@
-// The examples of docs/sync.md and docs/stores.md, as options of real documents and stores.
+// The examples of docs/merging.md and docs/stores.md, as options of real documents and stores.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { legacy_createStore } from 'redux'
@@ -9,7 +9,7 @@ import { imported as conflux, snippets } from './support.mjs'
 import { fieldAt } from './text-field.mjs'
 
 const load = ({ code }) => import(`data:text/javascript,${encodeURIComponent(code)}`)
-const [first, ...blocks] = await snippets('docs/sync.md', 'js')
+const [first, ...blocks] = await snippets('docs/merging.md', 'js')
 const [tree] = blocks.splice(1, 1)
 const [kinds, types, drags, limit, table, ...more] = await Promise.all(blocks.map(load))
 // document-stores.test.mjs runs the examples of `attach`.

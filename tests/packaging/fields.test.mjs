@@ -1,4 +1,4 @@
-// The text fields of docs/collaborative-text.md, instant.md and undo.md, each in a Vite app and on
+// The text fields of docs/collaborative-text.md, life-of-a-change.md and undo.md, each in a Vite app and on
 // a slow connection. `CONFLUX_ENGINE` selects the browser.
 import assert from 'node:assert/strict'
 import { mkdir, writeFile } from 'node:fs/promises'

@@ -1,4 +1,4 @@
-// The components of docs/shared-state.md as they are written, in each framework.
+// The components of docs/documents.md as they are written, in each framework.
 import assert from 'node:assert/strict'
 import { after, describe, it } from 'node:test'
 import { launch } from '../browser/support.mjs'

@@ -1,4 +1,4 @@
-// "Only its author may edit a card" of docs/document-methods.md, on a real server.
+// "Only its author may edit a card" of docs/methods.md, on a real server.
 // browser/own-server.test.mjs has the same with `offline`.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'

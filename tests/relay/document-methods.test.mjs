@@ -1,4 +1,4 @@
-// The retro board of docs/document-methods.md on its server, and what a document says of its access.
+// The retro board of docs/methods.md on its server, and what a document says of its access.
 import assert from 'node:assert/strict'
 import path from 'node:path'
 import { describe, it } from 'node:test'

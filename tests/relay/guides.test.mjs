@@ -72,7 +72,7 @@ for (const page of ['rooms', 'frameworks']) {
   })
 }
 
-it('docs/loading.md is right that a user whom `authorize` turns away is not `refused`', async (t) => {
+it('docs/life-of-a-change.md is right that a user whom `authorize` turns away is not `refused`', async (t) => {
   const node = visitor(t, (await listening(t)).site)
   await eventually(() => node.errors.length > 0)
   const { phase, hasState } = node.status()

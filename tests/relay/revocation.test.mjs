@@ -195,7 +195,7 @@ it('a revocation', async (t) => {
     'with the documented command demotes a connected page',
     { skip: needs('curl') },
     async (t) => {
-      const { code } = (await snippets('docs/keys.md', 'sh')).find(
+      const { code } = (await snippets('docs/authentication.md', 'sh')).find(
         ({ name }) => name === 'Revoking access',
       )
       let role = 'write'

@@ -1,4 +1,4 @@
-// What TypeScript must infer from the three files of docs/typescript.md, and for undo and shared
+// What TypeScript must infer from the three files of docs/methods.md, and for undo and shared
 // text.
 import conflux, { type Action, type MethodsFor } from 'conflux-wasm'
 import {

@@ -6,7 +6,7 @@ import { it } from 'node:test'
 import { compile, root, run } from './project.mjs'
 
 for (const version of ['typescript-5.0', 'typescript-5', 'typescript', 'typescript-7']) {
-  it(`the three files of docs/typescript.md compile with ${version}`, () =>
+  it(`the three files of docs/methods.md compile with ${version}`, () =>
     compile(version, 'tsconfig.versions.json'))
 }
 

@@ -1,4 +1,4 @@
-// The server's options, as in docs/shared-state.md.
+// The server's options, as in docs/documents.md.
 import type { Authorize } from 'conflux-wasm/server'
 import { board } from './board.js'
 
