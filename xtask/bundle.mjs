@@ -167,11 +167,11 @@ export const bundle = async (folder) => {
     }),
     build({
       ...common,
-      entryPoints: ['server.js', 'backend.js', 'vite.js'],
+      entryPoints: ['server.js', 'backend.js', 'vite.js', 'cli.js'],
       outdir: '.',
       platform: 'node',
       inject: [],
-      external: ['./node.cjs', './relaysocket.cjs', 'vite'],
+      external: ['./node.cjs', './relaysocket.cjs', 'vite', 'jiti'],
     }),
   ])
   const inputs = results

@@ -69,7 +69,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'text.cjs', 'text.d.cts', 'text.d.ts', 'text.js', 'text.js.map',
         'collection.cjs', 'collection.d.cts', 'collection.d.ts', 'collection.js', 'collection.js.map',
         'files.d.cts', 'files.d.ts', 'files.js', 'files.js.map', 'openfiles.cjs',
-        'methods.cjs', 'methods.d.cts', 'methods.d.ts', 'methods.js', 'methods.js.map', 'vite.d.ts', 'vite.js', 'vite.js.map',
+        'methods.cjs', 'methods.d.cts', 'methods.d.ts', 'methods.js', 'methods.js.map', 'vite.d.ts', 'vite.js', 'vite.js.map', 'cli.js', 'cli.js.map',
         'shared.d.cts', 'shared.d.ts', 'shared.js', 'shared.js.map', 'sharedengine.js', 'sharedengine.js.map', 'sharedfirstview.js', 'sharedfirstview.js.map', 'sharedinline.js', 'sharedinline.js.map', 'sharedload.js', 'sharedload.js.map', 'sharedmigration.js', 'sharedmigration.js.map', 'sharedtabs.js', 'sharedtabs.js.map', 'sharednode.cjs', 'sharednode.js', 'sharednode.js.map', 'react.js.map',
         'backend.cjs', 'backend.d.cts', 'backend.d.ts', 'backend.js', 'backend.js.map', 'relaysocket.cjs',
         'view.cjs', 'view.d.cts', 'view.d.ts', 'view.js', 'view.js.map',

@@ -25,8 +25,7 @@ const PRIVATE = [
 
 const NO_HTTP_SERVER =
   'conflux: the plugin cannot serve rooms, because Vite runs in middleware mode, as in Nuxt. ' +
-  'Call createServer() of conflux-wasm/server, and attach it to your HTTP server, or let it ' +
-  'listen on its own port and set `allowOrigins` and `channel.url`. See "Nuxt" in the guide "Your server"'
+  'Run `npx conflux dev` beside the app instead. See "Run the server" in the guide "Your server"'
 /** Nuxt starts two Vite servers, each with its own logger. */
 let hasWarned = false
 
@@ -37,7 +36,7 @@ const checkVersion = () => {
   throw fail(
     'MISSING_PEER',
     `conflux-wasm/vite needs Vite 6.1 or newer, and this is ${viteApi.version}: run ` +
-      '`npm install -D vite@latest`, or see "Older Vite" in the guide "Your server"',
+      '`npm install -D vite@latest`, or run `npx conflux dev` in place of the plugin',
   )
 }
 

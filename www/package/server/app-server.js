@@ -29,6 +29,10 @@ import { answerView } from './view-route.js'
 /** @import { Server, ServerOptions, SigningKey } from '../types/server.js' */
 /** @import { ServeOptions } from './settings.js' */
 /** @import { ViewRequest } from './view-route.js' */
+/**
+ * What only a development tool sets.
+ * @typedef {{ allowsDevUsers?: boolean, isOwnPage?: (request: http.IncomingMessage) => boolean }} Mode
+ */
 
 const CALLER = { name: 'createServer', options: [...OWN_OPTIONS, 'view'] }
 const SERVICE_CLAIMS = {
@@ -70,10 +74,10 @@ export class AppServer {
   /**
    * @param {Conflux} conflux
    * @param {ServerOptions} options
-   * @param {{ allowsDevUsers?: boolean }} [mode]
+   * @param {Mode} [mode]
    */
-  static async start(conflux, options, { allowsDevUsers = false } = {}) {
-    const server = new AppServer(options, allowsDevUsers)
+  static async start(conflux, options, mode = {}) {
+    const server = new AppServer(options, mode)
     /** @type {() => void} */
     let onWait = () => {}
     const waiting = new Promise((resolve) => {
@@ -96,9 +100,9 @@ export class AppServer {
 
   /**
    * @param {ServerOptions} given
-   * @param {boolean} allowsDevUsers
+   * @param {Mode} mode
    */
-  constructor(given, allowsDevUsers) {
+  constructor(given, { allowsDevUsers = false, isOwnPage }) {
     const options = (this.#options = readOptions(given))
     this.#key = options.key
     this.#caller = { ...CALLER, developmentKey: developmentKey(options) }
@@ -133,6 +137,7 @@ export class AppServer {
     this.gateway = new Gateway({
       ...options,
       allowsDevUsers,
+      isOwnPage,
       serves,
       sign: client[CALLS].token,
       locate: (route) => this.#locate(route),

@@ -16,6 +16,13 @@ import { DEFAULT_PATH, routeOf } from './gateway.js'
  * @property {(error: Error) => void} report
  */
 
+/** @param {ServerModule} module */
+export const optionsOf = (module) => {
+  const options = Object.hasOwn(module, 'default') && module.default
+  if (options && typeof options === 'object' && !(options instanceof AppServer)) return options
+  throw invalid("the server's module must have the options of createServer() as its default export")
+}
+
 export class DevServer {
   #conflux
   #tool
@@ -108,16 +115,13 @@ export class DevServer {
   async #replace() {
     if (this.#isClosed) return undefined
     // If the module does not compile, the last server stays.
-    const { default: options, routes } = await this.#tool.load()
-    if (typeof options !== 'object' || options === null || options instanceof AppServer)
-      throw invalid(
-        "the server's module must have the options of createServer() as its default export",
-      )
+    const module = await this.#tool.load()
+    const options = optionsOf(module)
     await this.#stop()
     const { allowsDevUsers } = this.#tool
     this.#server = await AppServer.start(this.#conflux, options, { allowsDevUsers })
     this.#path = options.path ?? DEFAULT_PATH
-    this.#routes = routes?.(this.#server)
+    this.#routes = module.routes?.(this.#server)
     return options
   }
 

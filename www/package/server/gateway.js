@@ -25,6 +25,7 @@ import { NOT_SERVED, answerToken } from './token-route.js'
  * @typedef {object} GatewaySettings
  * @property {string} path
  * @property {string[]} allowOrigins
+ * @property {(request: IncomingMessage) => boolean} [isOwnPage] Allows more origins.
  * @property {boolean} [allowBackend]
  * @property {(route: string) => URL} locate The HTTP URL of one of the relay's routes.
  * @property {Parameters<typeof firstViewBody>[0]} fetch
@@ -198,7 +199,7 @@ export class Gateway {
     }
     response.setHeader('cache-control', 'no-store')
     response.setHeader('x-content-type-options', 'nosniff')
-    if (this.#settings.allowOrigins.includes(origin)) {
+    if (this.#settings.allowOrigins.includes(origin) || this.#settings.isOwnPage?.(request)) {
       response.setHeader('access-control-allow-origin', origin)
       response.setHeader('access-control-allow-credentials', 'true')
       if (request.method === 'OPTIONS') {

@@ -28,7 +28,7 @@ const decide = async (settings, { forApp, room, devUser, revocations }) => {
   const { authorize, allowsDevUsers, serves, sign } = settings
   if (!authorize) return [404, 'this server has no `authorize`: give the channel a `tokenUrl`']
   if (devUser !== null && !allowsDevUsers)
-    return [403, 'development users work only under `vite dev`']
+    return [403, 'development users work only under `vite dev` and `conflux dev`']
   if (!serves(room)) return [404, NOT_SERVED]
   const [askedAt, revokedBefore] = [Date.now(), revocations()]
   const user = await authorize(forApp, room, allowsDevUsers ? devUser || 'guest' : undefined)

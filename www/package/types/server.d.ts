@@ -287,7 +287,7 @@ type MaybeUser = User | false | null | undefined
 
 /**
  * Decides who may enter a room. It runs when a page connects, and about every ten minutes after
- * that. Under `vite dev`, `devUser` is the name of a window that was opened with
+ * that. Under `vite dev` and `conflux dev`, `devUser` is the name of a window that was opened with
  * `?conflux-user=NAME`, and otherwise `guest`. Anywhere else it is `undefined`.
  */
 export type Authorize<Request = IncomingMessage> = {

@@ -44,6 +44,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/private.test.mjs",
     "tests/relay/file-copies.test.mjs",
     "tests/relay/vite.test.mjs",
+    "tests/relay/command.test.mjs",
     "tests/relay/latest-state.test.mjs",
     "tests/relay/first-view-route.test.mjs",
     "relay/tests/restless.rs",

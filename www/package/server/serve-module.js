@@ -1,0 +1,79 @@
+// The HTTP server of the command `conflux`: the gateway, and behind it the module's own routes.
+import { once } from 'node:events'
+import http from 'node:http'
+import net from 'node:net'
+import { invalid } from '../common/options.js'
+import { AppServer } from './app-server.js'
+import { attach } from './attach.js'
+import { optionsOf } from './dev-server.js'
+import { refuse } from './forward.js'
+import { DEFAULT_PATH } from './gateway.js'
+
+/** @import { IncomingMessage } from 'node:http' */
+/** @import { Conflux } from '../api/context.js' */
+
+/** @param {string} [url] */
+const hostOf = (url = '') => URL.parse(url)?.hostname.replace(/^\[|\]$/g, '') ?? ''
+/** @param {string} host */
+const isLoopback = (host) => /^((.+\.)?localhost|127\.0\.0\.1|::1)$/.test(host)
+
+/**
+ * In development, the app has another port of the same machine.
+ * @param {IncomingMessage} request
+ */
+const isOwnPage = ({ headers }) =>
+  isLoopback(hostOf(headers.origin)) || hostOf(headers.origin) === hostOf(`http://${headers.host}`)
+
+/**
+ * Any site can point its own name at this machine, and would then get in as a made-up user.
+ * @type {(request: IncomingMessage, allowOrigins?: readonly string[]) => boolean}
+ */
+const isKnownHost = ({ headers }, allowOrigins = []) => {
+  const host = hostOf(`http://${headers.host}`)
+  return isLoopback(host) || net.isIP(host) > 0 || allowOrigins.map(hostOf).includes(host)
+}
+
+/**
+ * @param {Conflux} conflux
+ * @param {import('./dev-server.js').ServerModule} module
+ * @param {{ port: number, host: string, isDev: boolean }} mode
+ */
+export const serveModule = async (conflux, module, { port, host, isDev }) => {
+  const options = optionsOf(module)
+  const mode = isDev ? { allowsDevUsers: true, isOwnPage } : {}
+  const server = await AppServer.start(conflux, options, mode)
+  const listener = http.createServer()
+  const close = async () => {
+    await server.close()
+    listener.close().closeAllConnections()
+  }
+  try {
+    const routes = module.routes?.(server)
+    listener.on('request', async (request, response) => {
+      if (isDev && !isKnownHost(request, options.allowOrigins))
+        return refuse(response, 403, "this host is not allowed: add the page's to `allowOrigins`")
+      if (server.gateway.handleRequest(request, response)) return
+      const finish = (/** @type {any} */ error) => {
+        if (!error) return refuse(response, 404, 'this is the room server: open your app instead')
+        console.error(error)
+        refuse(response, error.status ?? 500, "the route has failed: see the server's log")
+      }
+      if (routes) await Promise.try(routes, request, response, finish).catch(finish)
+      else finish(undefined)
+    })
+    const { gateway } = server
+    attach(listener, {
+      isSocket: (request) => gateway.isSocket(request),
+      handleUpgrade: (...args) => gateway.handleUpgrade(...args),
+    })
+    await once(listener.listen(port, host), 'listening').catch(({ code }) => {
+      throw invalid(`cannot listen on port ${port} of ${host} (${code}): set --port or --host`)
+    })
+  } catch (error) {
+    await close()
+    throw error
+  }
+  const address = /** @type {net.AddressInfo} */ (listener.address())
+  const name = net.isIPv6(host) ? `[${host}]` : host
+  return { url: `http://${name}:${address.port}${options.path ?? DEFAULT_PATH}`, close }
+}
