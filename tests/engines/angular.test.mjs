@@ -10,7 +10,7 @@ import { eventually, launch, openContext, openPage } from '../browser/support.mj
 import { freePort, snippets } from '../node/support.mjs'
 import { answers, block } from '../relay/app-server.mjs'
 import { folderWith, start } from '../relay/support.mjs'
-import { install } from './projects.mjs'
+import { COMMAND, install } from './projects.mjs'
 
 const env = { ...process.env, CI: '1', NG_CLI_ANALYTICS: 'false' }
 const npx = (cwd, ...args) => execFileSync('npx', args, { cwd, encoding: 'utf8', env })
@@ -48,8 +48,7 @@ const startGuide = async (t, polyfills) => {
   for (const name of ['conflux-data', '.angular'])
     await rm(inside(name), { recursive: true, force: true })
   await mkdir(inside('src/app'), { recursive: true })
-  for (const { code } of guide)
-    await writeFile(inside(/^\/\/ (.*)/.exec(code)[1]), code.replace('4000', port))
+  for (const { code } of guide) await writeFile(inside(/^\/\/ (.*)/.exec(code)[1]), code)
   await writeFile(inside('proxy.conf.json'), proxy.replace('4000', port))
   await configure({ browser: 'src/main.ts', tsConfig: 'tsconfig.guide.json', polyfills })
   const options = {
@@ -57,7 +56,7 @@ const startGuide = async (t, polyfills) => {
     env: { ...env, XDG_STATE_HOME: folderWith() },
     killSignal: 'SIGTERM',
   }
-  start(t, 'node_modules/.bin/tsx', ['rooms.mts', '--dev'], options)
+  start(t, process.execPath, [COMMAND, 'dev', '--port', port], options)
   await answers(`http://127.0.0.1:${port}`)
   return `http://127.0.0.1:${port}`
 }

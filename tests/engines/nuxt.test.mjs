@@ -5,9 +5,16 @@ import path from 'node:path'
 import { after, it } from 'node:test'
 import { launch } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
-import { block } from '../relay/app-server.mjs'
 import { run } from '../relay/support.mjs'
-import { edit, install, likeBetweenTabs, newProfile, openBoard, startServer } from './projects.mjs'
+import {
+  COMMAND,
+  edit,
+  install,
+  likeBetweenTabs,
+  newProfile,
+  openBoard,
+  startServer,
+} from './projects.mjs'
 
 process.env.NUXT_TELEMETRY_DISABLED = '1'
 const NUXT = 'node_modules/nuxt/bin/nuxt.mjs'
@@ -75,27 +82,23 @@ it('a document opens after a new import of the main entry', async (t) => {
 
 it('the plugin says that it cannot serve rooms, and the server of the guide does', async (t) => {
   const [appPort, roomsPort] = [await freePort(), await freePort()]
-  const page = (await readFile('docs/server.md', 'utf8')).split('## Nuxt')[1]
-  const local = (code) =>
-    code
-      .replaceAll('localhost', '127.0.0.1')
-      .replace(/3000|4000/g, (port) => (port === '3000' ? appPort : roomsPort))
-  const option = (name) => local(new RegExp(`\`(${name}: .*?)\``).exec(page)[1])
+  const page = (await readFile('docs/server.md', 'utf8')).split('### Nuxt')[1]
+  const channel = /`(channel: .*?)`/
+    .exec(page)[1]
+    .replace('localhost:4000', `127.0.0.1:${roomsPort}`)
   const options = `import { board } from './app/board.js'
     const authorize = (request, room, devUser) => ({ sub: devUser, role: 'write' })
-    export default { shared: board, authorize, ${option('allowOrigins')} }`
-  const script = local(await block('server', '// room-server.js'))
+    export default { shared: board, authorize }`
   const plugin = `import conflux from 'conflux-wasm/vite'
     $& vite: { plugins: [conflux({ server: 'server.js' })] },`
   await edit(t, inside('nuxt.config.js'), 'export default {', plugin)
-  await edit(t, inside('app/board.js'), "name: 'board'", `room: 'board', ${option('channel')}`)
-  await writeFile(inside('rooms-options.js'), options)
-  await writeFile(inside('room-server.js'), script.replace('./server.js', './rooms-options.js'))
+  await edit(t, inside('app/board.js'), "name: 'board'", `room: 'board', ${channel}`)
+  await writeFile(inside('rooms.js'), options)
 
   const { site, log, hosts } = await develop(t, appPort)
-  assert.equal(log.match(/conflux: .*cannot serve rooms.*createServer/g)?.length, 1, log)
+  assert.equal(log.match(/conflux: .*cannot serve rooms.*conflux dev/g)?.length, 1, log)
   assert.deepEqual(hosts(), ['127.0.0.1'])
-  await startServer(t, folder, ['room-server.js'], { port: roomsPort })
+  await startServer(t, folder, [COMMAND, 'dev', 'rooms.js'], { port: roomsPort })
   const ann = await openBoard(await newProfile(t, browser), site)
   const bob = await openBoard(await newProfile(t, browser), site)
   await ann.getByText('0 likes').click()

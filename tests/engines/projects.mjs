@@ -6,6 +6,8 @@ import { fileURLToPath } from 'node:url'
 import { freePort, packageDir } from '../node/support.mjs'
 import { eventually, program, run, start } from '../relay/support.mjs'
 
+export const COMMAND = 'node_modules/conflux-wasm/cli.js'
+
 /** Copies a project beside the build, installs its tools and the package, and returns its folder. */
 export const install = async (name) => {
   const folder = path.resolve(packageDir, '../..', name)

@@ -7,7 +7,14 @@ import { launch } from '../browser/support.mjs'
 import { freePort, packageDir } from '../node/support.mjs'
 import { block } from '../relay/app-server.mjs'
 import { eventually, folderWith, run, start } from '../relay/support.mjs'
-import { install, likeBetweenTabs, newProfile, openBoard, startServer } from './projects.mjs'
+import {
+  COMMAND,
+  install,
+  likeBetweenTabs,
+  newProfile,
+  openBoard,
+  startServer,
+} from './projects.mjs'
 
 const tools = await install('vite')
 const browser = await launch()
@@ -41,6 +48,7 @@ const createProject = (version, files) => {
   cpSync(packageDir, path.join(cwd, 'node_modules/conflux-wasm'), { recursive: true })
   const vite = path.join(tools, `node_modules/vite-${version}`)
   symlinkSync(vite, path.join(cwd, 'node_modules/vite'), 'junction')
+  symlinkSync(path.resolve('node_modules/jiti'), path.join(cwd, 'node_modules/jiti'), 'junction')
   return {
     cwd,
     addImports: (entries) => writeFileSync(path.join(cwd, 'main.js'), main(entries)),
@@ -61,11 +69,14 @@ const shareThroughProxy = async (t, version, command) => {
   const recipe = async (text) => (await block('server', text)).replace('4000', port)
   const project = createProject(version, {
     ...WITH_ROOMS,
-    'room-server.js': await recipe('// room-server.js'),
+    'package.json': '{ "dependencies": { "conflux-wasm": "*" } }',
     'vite.config.js': await recipe('proxy:'),
   })
   const env = { ...process.env, HOME: home, USERPROFILE: home, XDG_STATE_HOME: undefined }
-  const rooms = start(t, process.execPath, ['room-server.js'], { cwd: project.cwd, env })
+  const rooms = start(t, process.execPath, [COMMAND, 'dev', '--port', port], {
+    cwd: project.cwd,
+    env,
+  })
   const isUp = () => fetch(`http://127.0.0.1:${port}`).catch(() => {})
   await eventually(isUp, () => rooms.log)
   if (command === 'preview') await project.build()
@@ -136,7 +147,7 @@ for (const version of [5, 6, 7, 8]) {
       it('is too old for the plugin, which names the version that it needs and the guide', (t) =>
         assert.rejects(
           createProject(version, WITH_ROOMS).serve(t, 'dev'),
-          /needs Vite 6\.1 or newer, and this is 5\.\d+\.\d+: run `npm install.*"Older Vite"/,
+          /needs Vite 6\.1 or newer, and this is 5\.\d+\.\d+: run `npm install.*`npx conflux dev`/,
         ))
       return
     }

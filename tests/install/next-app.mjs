@@ -79,6 +79,20 @@ const editTogether = async (t, browser, site) => {
   return { ann, bob, url, room }
 }
 
+const typeTogether = async (ann, bob) => {
+  await ann.press('.title', 'Home')
+  await bob.press('.title', 'End')
+  await Promise.all([ann.keyboard.type('Big '), bob.keyboard.type(' now')])
+  for (const page of [ann, bob]) await hasTitle(page, 'Big Plans now')
+  await ann.hover('.fields')
+  await bob.waitForSelector('conflux-cursors >> text=Ann')
+  await shot(bob, 'next-typing')
+  await ann.click('text=Undo')
+  await hasTitle(bob, 'Plans now')
+  await bob.fill('.title', 'Plans')
+  await hasTitle(ann, 'Plans')
+}
+
 /** Ann comes back with an older cached copy, which she sees only when she is offline. */
 const comeBack = async ({ ann, bob, url }) => {
   await hasCachedCopy(ann)
@@ -98,26 +112,29 @@ const comeBack = async ({ ann, bob, url }) => {
 }
 
 /** Another user stores a link that Tiptap throws on. Bob's page works, also after a reload. */
-const survivesBadText = async (t, { bob, url, room }, roomsPort) => {
+const survivesBadText = async (t, { ann, bob, url, room }, roomsPort, api) => {
   const [, token] = await fetchIn(bob, `/api/token?room=${room}`, { method: 'POST' })
   const other = join(t, { url: `ws://127.0.0.1:${roomsPort}/conflux/ws` }, { room, token })
+  const rename = (title) =>
+    api === 'reducer' ? other.perform('rename', [title]) : ann.fill('.title', title)
   const [doc, paragraph, text] = [new Y.Doc(), new Y.XmlElement('paragraph'), new Y.XmlText()]
   text.insert(0, 'Link', { link: { href: {} } })
   paragraph.insert(0, [text])
   doc.getXmlFragment('default').insert(0, [paragraph])
-  bob.removeAllListeners('pageerror')
+  for (const page of [ann, bob]) page.removeAllListeners('pageerror')
   await other.perform('edit', [Buffer.from(Y.encodeStateAsUpdate(doc)).toString('base64')])
-  await other.perform('rename', ['Still open'])
+  await rename('Still open')
   await hasTitle(bob, 'Still open')
   assert.equal((await bob.goto(url)).status(), 200)
   await bob.waitForSelector('text=This text cannot be shown.')
-  await other.perform('rename', ['Reloaded'])
+  await rename('Reloaded')
   await hasTitle(bob, 'Reloaded')
 }
 
-export const usesNextTemplate = async (t, browser, { cwd, env: inherited = process.env }) => {
-  const [PORT, ROOMS_PORT] = [await freePort(), await freePort()]
-  const env = { ...inherited, PORT, ROOMS_PORT, NEXT_TELEMETRY_DISABLED: '1' }
+export const usesNextTemplate = async (t, browser, project, api = 'document') => {
+  const { cwd, env: inherited = process.env } = project
+  const [PORT, CONFLUX_PORT] = [await freePort(), await freePort()]
+  const env = { ...inherited, PORT, CONFLUX_PORT, NEXT_TELEMETRY_DISABLED: '1' }
   delete env.NODE_TEST_CONTEXT
   const [options, site] = [{ cwd, env }, `http://127.0.0.1:${PORT}`]
 
@@ -136,15 +153,18 @@ export const usesNextTemplate = async (t, browser, { cwd, env: inherited = proce
     const dev = startNpm(t, ['run', 'dev'], options)
     await dev.logged(/Ready in/)
     const { ann, bob } = await editTogether(t, browser, site)
+    if (api === 'document') await typeTogether(ann, bob)
 
     edit(cwd, 'app/documents/[id]/document.tsx', ' Reviewed\n', ' Approved\n')
     await bob.waitForSelector('text=Approved')
     assert.ok(await bob.isVisible('text=only your own documents'), 'Fast Refresh keeps state')
-    edit(cwd, 'rooms/document.ts', 'max(100,', 'max(10,')
+    edit(cwd, 'rooms/document.ts', '(100,', '(10,')
     await dev.logged(/room server is listening[^]*room server is listening/)
     await ann.reload()
     await ann.fill('.title', 'Now too long')
-    await ann.waitForSelector('text=That is too long.')
+    await ann.waitForSelector('text=/title.* too long/')
+    if (api === 'document') await ann.waitForSelector('text=Not saved: Now too long')
+    await shot(ann, 'next-refusal')
     await hasTitle(ann, 'Plans')
     assert.doesNotMatch(dev.log, /full reload|Module not found|conflux in /)
   })
@@ -177,9 +197,9 @@ export const usesNextTemplate = async (t, browser, { cwd, env: inherited = proce
     await app.logged(/ROOMS_URL is not set/)
     await comeBack(users)
     const relay = env.CONFLUX_RELAY ?? 'node_modules/.bin/conflux-relay'
-    assert.match(await run(relay, ['room', 'log', users.room], options), /\tAnn\t.*PUBLISH/)
+    assert.match(await run(relay, ['room', 'log', users.room], options), /\tAnn\t.*publish/i)
+    await survivesBadText(t, users, CONFLUX_PORT, api)
     await users.ann.click('text=Log out')
     await users.ann.waitForSelector('text=Log in')
-    await survivesBadText(t, users, ROOMS_PORT)
   })
 }

@@ -1,7 +1,7 @@
 // Next.js with Turbopack and no configuration: each documented way to use Conflux in a page, and the
 // template.
 import assert from 'node:assert/strict'
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { launch, openPage } from '../browser/support.mjs'
@@ -161,8 +161,48 @@ it('docs/nextjs.md: a public page reads its room for each request', async (t) =>
   assert.match(await (await fetch(`http://127.0.0.1:${port}/board`)).text(), /<h1>Later</)
 })
 
-it('the template', async (t) => {
-  const cwd = path.join(newFolder(), 'notes')
-  await run(process.execPath, ['www/create/index.js', cwd, '--framework', 'next'])
-  await usesNextTemplate(t, browser, { cwd })
+/** Links the package's command, as npm does. */
+const linkCommand = (cwd) => {
+  const command = path.join(process.env.CONFLUX_PACKAGING, 'node_modules/conflux-wasm/cli.js')
+  chmodSync(command, 0o755)
+  mkdirSync(path.join(cwd, 'node_modules/.bin'), { recursive: true })
+  symlinkSync(command, path.join(cwd, 'node_modules/.bin/conflux'))
+}
+
+it('docs/nextjs.md adds a room to an app without a `type`', async (t) => {
+  const [port, CONFLUX_PORT] = [await freePort(), await freePort()]
+  const files = ['app/board.ts', 'app/page.tsx', 'server.ts'].map(async (name) => [
+    name,
+    (await block('nextjs', `// ${name}`, 'tsx?')).replace('4000', CONFLUX_PORT),
+  ])
+  const cwd = createApp(Object.fromEntries(await Promise.all(files)))
+  linkCommand(cwd)
+  const options = { cwd, env: { ...env, CONFLUX_PORT } }
+  await startNpm(t, ['exec', '--no', 'conflux', 'dev'], options).logged(/listening/)
+  const next = await serve(t, 'dev', port, options)
+  const open = async (user) => {
+    const context = await browser.newContext()
+    t.after(() => context.close())
+    context.setDefaultTimeout(120_000)
+    return openPage(context, `http://127.0.0.1:${port}/?conflux-user=${user}`)
+  }
+  const [ann, bob] = [await open('ann'), await open('bob')]
+  for (const page of [ann, bob]) await page.locator('[part~=avatar]').nth(1).waitFor()
+  await ann.fill('input', 'Plans')
+  await bob.click('text=0 likes')
+  await ann.waitForSelector('text=1 likes')
+  await bob.waitForFunction("document.querySelector('input').value === 'Plans'")
+  await next.stop()
+  // This also checks the types.
+  await npm(['run', 'next', 'build'], options)
 })
+
+for (const api of ['document', 'reducer']) {
+  it(`the template with a ${api}`, async (t) => {
+    const cwd = path.join(newFolder(), 'notes')
+    const flags = ['--framework', 'next', ...(api === 'reducer' ? ['--reducer'] : [])]
+    await run(process.execPath, ['www/create/index.js', cwd, ...flags])
+    linkCommand(cwd)
+    await usesNextTemplate(t, browser, { cwd }, api)
+  })
+}

@@ -4,25 +4,24 @@ import { Editor, EditorContent, getSchema } from '@tiptap/react'
 import StarterKit from '@tiptap/starter-kit'
 import { renderToReactElement } from '@tiptap/static-renderer/pm/react'
 import { yXmlFragmentToProseMirrorRootNode } from '@tiptap/y-tiptap'
-import type { Node } from 'conflux-wasm'
 import { ConfluxProvider, type StoredDoc, toDoc } from 'conflux-wasm/yjs'
 import { useEffect, useState } from 'react'
 import * as Y from 'yjs'
-import type { Doc, methods } from '@/rooms/document'
+import type { Source } from '@/rooms/document'
 
 const extensions = [StarterKit.configure({ undoRedo: false })]
 const schema = getSchema(extensions)
 
-type Props = { node?: Node<Doc, typeof methods>; body: StoredDoc; name: string }
+type Props = { source?: Source; body: StoredDoc; name: string }
 
-// The document's rich text: plain HTML at first, and an editor once the node has the text.
-export function Body({ node, body, name }: Props) {
+// The document's rich text: plain HTML at first, and an editor once the stored text has loaded.
+export function Body({ source, body, name }: Props) {
   const [editor, setEditor] = useState<Editor>()
 
   useEffect(() => {
-    if (!node) return
+    if (!source) return
     const document = new Y.Doc()
-    const provider = new ConfluxProvider(node, document, {
+    const provider = new ConfluxProvider(source, document, {
       select: (doc) => doc.body,
       method: 'edit',
     })
@@ -40,7 +39,7 @@ export function Body({ node, body, name }: Props) {
       editor.destroy()
       provider.destroy()
     }
-  }, [node, name])
+  }, [source, name])
 
   if (editor) return <EditorContent editor={editor} />
   const content = yXmlFragmentToProseMirrorRootNode(toDoc(body).getXmlFragment('default'), schema)

@@ -1,5 +1,5 @@
 // A document's rules. The room server enforces them, and pages run them to show changes at once.
-import type { Action, ServerMethodsFor } from 'conflux-wasm'
+import type { Action, Node, ServerMethodsFor } from 'conflux-wasm'
 import { serverOnly, withArgs } from 'conflux-wasm/methods'
 import { type StoredDoc, type YjsEdit, prepareUpdate, storeUpdate } from 'conflux-wasm/yjs'
 import { z } from 'zod'
@@ -11,11 +11,13 @@ export type Doc = {
   body: StoredDoc
 }
 
+export type Source = Node<Doc, typeof methods>
+
 export const empty: Doc = { title: '', isReviewed: false, publishedBy: null, body: '' }
 
 // Each returns an action, or an Error to reject the request.
 export const methods = {
-  rename: withArgs([z.string().max(100, 'That is too long.')], (title) => ({
+  rename: withArgs([z.string().max(100, 'The title is too long.')], (title) => ({
     type: 'RENAME',
     title,
   })),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import conflux from 'conflux-wasm'
-import { methods, reduce } from './document'
+import { methods, reduce } from './document.ts'
 
 test('a user can rename a document, but cannot publish it directly', async (t) => {
   const ann = conflux({

@@ -3,7 +3,7 @@ import { connectServer } from 'conflux-wasm/backend'
 import type { Doc, methods } from '@/rooms/document'
 
 export const url =
-  process.env.ROOMS_URL || `http://127.0.0.1:${process.env.ROOMS_PORT || 4000}/conflux`
+  process.env.ROOMS_URL || `http://127.0.0.1:${process.env.CONFLUX_PORT || 4000}/conflux`
 if (process.env.NODE_ENV === 'production' && !process.env.ROOMS_URL)
   console.warn(`ROOMS_URL is not set, so only browsers on this machine can reach ${url}`)
 

@@ -57,7 +57,7 @@ export function Document({ room, url, user, first }: Props) {
       </div>
       {problem && <p role="alert">{problem}</p>}
       <Boundary>
-        <Body node={node} body={doc.body} name={user.name} />
+        <Body source={node} body={doc.body} name={user.name} />
       </Boundary>
     </>
   )

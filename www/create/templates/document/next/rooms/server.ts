@@ -1,0 +1,13 @@
+import type { SharedServerOptions } from 'conflux-wasm/server'
+import { saveTitle, titleOf } from '../lib/db'
+import { type Doc, rules } from './document'
+
+export default {
+  key: process.env.CONFLUX_KEY,
+  data: 'conflux-data',
+  allowBackend: true, // for lib/rooms.ts
+  history: '30d',
+  shared: rules,
+  seed: async ({ room }) => ({ ...rules.initial, title: (await titleOf(room)) ?? '' }),
+  mirror: ({ room, state, index }) => saveTitle(room, state.title, index),
+} satisfies SharedServerOptions<Doc>
