@@ -1,5 +1,5 @@
-// The document recipes of rooms.md, life-of-a-change.md, life-of-a-change.md, life-of-a-change.md, presence.md, undo.md and
-// testing.md, as they are written, with a real server.
+// The document recipes of rooms.md, life-of-a-change.md, presence.md, undo.md, testing.md and
+// reference/documents.md, as they are written, with a real server.
 /* global alerts, board, recipe */
 import assert from 'node:assert/strict'
 import path from 'node:path'
@@ -24,7 +24,7 @@ const browser = await launch()
 after(() => browser.close())
 
 const code = (page, text) => block(page, text, 'jsx?|ts')
-const BOARD = await code('saving', '// board.js')
+const BOARD = await code('life-of-a-change', '// board.js')
 const TABS = BOARD.replace('room:', 'name:')
 
 /** The recipes expect their server at the page's origin, so these modules add its address. */
@@ -114,7 +114,7 @@ const disconnect = async (page, connection) => {
 const stored = (page) =>
   page.evaluate("board.loaded().then((it) => it[Symbol.for('conflux.context')].journals.stored())")
 
-const LOADING = rendering(await code('loading', '// App.jsx'), '<App />')
+const LOADING = rendering(await code('life-of-a-change', '// App.jsx'), '<App />')
 
 it('life-of-a-change.md never shows an empty list, and says when the page is outdated or stopped', async (t) => {
   const versioned = TABS.replace('initial:', 'version: +localStorage.version || 1, initial:')
@@ -139,8 +139,8 @@ it('life-of-a-change.md never shows an empty list, and says when the page is out
   await shows(newer, 'cannot be opened')
 })
 
-it('life-of-a-change.md shows a shared link before the engine has loaded', async (t) => {
-  const modules = { './board.js': await code('loading', 'firstView'), main: LOADING }
+it('reference/documents.md shows a shared link before the engine has loaded', async (t) => {
+  const modules = { './board.js': await code('reference/documents', 'firstView'), main: LOADING }
   const seed = () => ({ cards: [{ id: 'a', text: 'milk' }] })
   const { open, context, server } = await setUp(t, modules, { seed })
   await server.read('board')
@@ -163,10 +163,10 @@ it('life-of-a-change.md shows a message without the engine, and on plain HTTP', 
   }
 })
 
-it('rooms.md shows an outage, a denial and a deleted room', async (t) => {
+it('rooms.md and reducer-features.md show an outage, a denial and a deleted room', async (t) => {
   let [sub, role] = ['ann']
   const main = `${rendering(await code('rooms', '// Connection.jsx'), '<Connection />')}
-    board.loaded().then((node) => { ${await code('rooms', 'UNAUTHORIZED')} })`
+    board.loaded().then((node) => { ${await code('reducer-features', 'UNAUTHORIZED')} })`
   const { open, connection, server } = await setUp(
     t,
     { './board.js': await code('rooms', '// board.js'), main },
@@ -195,10 +195,10 @@ it('rooms.md shows an outage, a denial and a deleted room', async (t) => {
 })
 
 it('life-of-a-change.md shows an edit at once, shares a slider, and reports a rejection', async (t) => {
-  const player = await code('instant', '// player.ts')
+  const player = await code('life-of-a-change', '// player.ts')
   const { open } = await setUp(t, {
     './player.js': player.replace('console.log(', 'globalThis.first = ('),
-    main: rendering(await code('instant', '// Speed.jsx'), '<Speed />'),
+    main: rendering(await code('life-of-a-change', '// Speed.jsx'), '<Speed />'),
   })
   const [page, other] = [await open(), await open()]
   assert.equal(await page.evaluate('first'), 2)
@@ -210,7 +210,7 @@ it('life-of-a-change.md shows an edit at once, shares a slider, and reports a re
 })
 
 it('life-of-a-change.md counts unsaved changes, also of other rooms, and reports a stored one', async (t) => {
-  const main = rendering(await code('saving', '// Saved.jsx'), '<Saved />')
+  const main = rendering(await code('life-of-a-change', '// Saved.jsx'), '<Saved />')
   const board = BOARD.replace("room: 'board'", "room: localStorage.room ?? 'board'")
   const validate = (_change, _state, _performer, { cards }) => cards.length < 2 || 'Only one card'
   const { open, connection } = await setUp(
@@ -243,7 +243,7 @@ it('life-of-a-change.md gives back what was typed and added offline, until the u
   const shared = { initial: { cards: [] }, merge: { 'cards.*.text': { kind: 'text' } } }
   const modules = {
     './board.js': BOARD.replace('initial:', `merge: ${JSON.stringify(shared.merge)}, initial:`),
-    main: rendering(await code('saving', '// Unsaved.jsx'), '<Unsaved />'),
+    main: rendering(await code('life-of-a-change', '// Unsaved.jsx'), '<Unsaved />'),
   }
   let isLocked = false
   const { open, connection } = await setUp(t, modules, {
@@ -289,11 +289,11 @@ const setUpSeats = async (t) => {
   const boards = `import { createShared } from 'conflux-wasm/shared'
     export const openBoard = (room = 'seats') =>
       createShared({ ...${SEATS}, room, onRejected: (error) => alert(error.message) })`
-  const main = `${await code('saving', '// send-all.js')}\nexport { openBoard }`
+  const main = `${await code('reference/documents', '// send-all.js')}\nexport { openBoard }`
   return setUp(t, { './boards.js': boards, main }, { shared: new Function(`return ${SEATS}`)() })
 }
 
-it('life-of-a-change.md sends the offline work of rooms that the user does not open again', async (t) => {
+it('reference/documents.md sends the offline work of rooms that the user does not open again', async (t) => {
   const { open, connection, server } = await setUpSeats(t)
   const page = await open()
   await page.evaluate('recipe.openBoard().ready()')

@@ -246,7 +246,7 @@ it('tabs are one user, and have effects, files and a timeline', async (t) => {
 })
 
 describe("the guide's load", async () => {
-  const recipe = (await block('shared-state', '// notes.js'))
+  const recipe = (await block('documents', '// notes.js'))
     .replace(/^import .*/m, '')
     .replace('export const board', 'globalThis.board')
     .replace('board.load(', 'return board.load(')

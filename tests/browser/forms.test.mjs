@@ -1,4 +1,4 @@
-// The recipes of docs/forms.md, as they are written, in two tabs.
+// The recipes of docs/forms.md and reference/merging.md, as they are written, in two tabs.
 /* global alerts, board */
 import assert from 'node:assert/strict'
 import { after, describe, it } from 'node:test'
@@ -10,13 +10,15 @@ import { launch } from './support.mjs'
 const browser = await launch()
 after(() => browser.close())
 
-const code = async (text) =>
-  (await block('forms', text, 'ts|jsx|vue|html')).replace(/^import .*expenses.js'/m, '')
-const [BOARD, HTML, DIALOG, REACT, VUE] = await Promise.all(
-  ['// expenses.ts', '<dialog', '// edit-expense.ts', '// ExpenseList.jsx', 'ExpenseForm.vue'].map(
-    code,
-  ),
-)
+const code = async (page, text) =>
+  (await block(page, text, 'ts|jsx|vue|html')).replace(/^import .*expenses.js'/m, '')
+const [BOARD, HTML, DIALOG, REACT, VUE] = await Promise.all([
+  code('forms', '// expenses.ts'),
+  code('reference/merging', '<dialog'),
+  code('reference/merging', '// edit-expense.ts'),
+  code('forms', '// ExpenseList.jsx'),
+  code('forms', 'ExpenseForm.vue'),
+])
 const compiled = compileScript(parse(VUE).descriptor, {
   id: 'form',
   inlineTemplate: true,

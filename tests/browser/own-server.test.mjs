@@ -350,7 +350,7 @@ it('unsent work is found without a URL if the server has the default path', asyn
  */
 const openUnconnected = async (t, offline) => {
   const cwd = buildProject({
-    ...(await recipeFiles('document-methods', ['cards'])),
+    ...(await recipeFiles('methods', ['cards'])),
     'page.jsx': `import { createShared } from 'conflux-wasm/shared'
       import { cardRules } from './cards.js'
       const { now } = Date

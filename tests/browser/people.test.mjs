@@ -8,9 +8,11 @@ import { serve } from './static.mjs'
 import { openReducedMotion } from './reduced-motion.mjs'
 import { eventually, launch, openContext, openPage } from './support.mjs'
 
-const [[recipe], [restyled, onTop]] = await Promise.all(
-  ['js', 'css'].map((it) => snippets('docs/presence.md', it)),
-)
+const [[recipe], [restyled], [onTop]] = await Promise.all([
+  snippets('docs/presence.md', 'js'),
+  snippets('docs/presence.md', 'css'),
+  snippets('docs/reference/documents.md', 'css'),
+])
 const POLICY =
   "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; connect-src http://127.0.0.1:* ws://127.0.0.1:*; " +
   "trusted-types conflux; require-trusted-types-for 'script'"

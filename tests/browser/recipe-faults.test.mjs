@@ -13,6 +13,9 @@ const { site, browser } = await openSite()
 /** The first code block of a page that has this text. */
 const block = async (page, text) =>
   (await snippets(`docs/${page}.md`, 'jsx?|ts')).find(({ code }) => code.includes(text)).code
+/** The first code block of a section of reducer-features.md. */
+const feature = async (section) =>
+  (await snippets('docs/reducer-features.md')).find(({ name }) => name === section).code
 const withoutStore = (code) => code.replace("import { node } from './store.js'", '')
 
 const REDUCER = `
@@ -36,7 +39,10 @@ const TYPING = [
 ]
 const bound = (options) =>
   `\nimport { bindText } from 'conflux-wasm/text'\nconst input = document.querySelector('input')\nbindText(input, ${options})`
-const chat = (await block('concepts', "cluster: 'chat'")).replace(/await node.perform.*/, '')
+const chat = (await block('reference/reducers', "cluster: 'chat'")).replace(
+  /await node.perform.*/,
+  '',
+)
 const withApp = (app) =>
   `import conflux from 'conflux-wasm'\nconst node = conflux({ cluster: 'app', channel: { name: 'broadcast' }, ${app} })\n`
 /** Runs a document's `perform` call on a node, which takes the same options. */
@@ -46,7 +52,7 @@ const asFunction = (name, code) =>
 /** Each recipe, and its `node`, how a user adds a word, and the words that the page shows. */
 const RECIPES = {
   'document, list': [
-    (await block('collections', '// shapes.ts')).replace('const add', 'const addShape'),
+    (await block('reference/merging', '// shapes.ts')).replace('const add', 'const addShape'),
     'board.node',
     'addShape(word)',
     'board.get().shapes.map(({ id }) => id)',
@@ -76,13 +82,13 @@ const RECIPES = {
     'store.getState().cart',
   ],
   collection: [
-    `const drawn = new Map(); const draw = (key, shape) => drawn.set(key, shape)\n${await block('collections', "cluster: 'canvas'")}`,
+    `const drawn = new Map(); const draw = (key, shape) => drawn.set(key, shape)\n${await block('reducers', "cluster: 'canvas'")}`,
     'node',
     "node.perform('add', [word, 0])",
     '[...drawn.values()].map(({ x }) => x).sort()',
   ],
   effects: [
-    `const fetch = async (_, { body }) => new Response(localStorage[JSON.parse(body)] = 'mailed')\n${await block('effects', 'runEffects(node')}`,
+    `const fetch = async (_, { body }) => new Response(localStorage[JSON.parse(body)] = 'mailed')\n${await block('reducer-features', 'runEffects(node')}`,
     'node',
     "node.perform('order', [word])",
     'node.getState().orders.map(({ product }) => product).filter((product) => localStorage[product])',
@@ -94,19 +100,15 @@ const RECIPES = {
     '[...list.children].map(({ textContent }) => textContent)',
   ],
   'form control': [
-    inOwnRoom(await block('instant', "cluster: 'notes'")) +
-      withoutStore(await block('instant', "field.addEventListener('input'")),
+    inOwnRoom(await feature('Optimistic updates')) +
+      withoutStore(await block('reducer-features', "field.addEventListener('input'")),
     'node',
     "(field.value += ` ${word}`, field.dispatchEvent(new Event('input')))",
     "field.value.split(' ').slice(1)",
   ],
-  'text field': [
-    inOwnRoom(await block('collaborative-text', "cluster: 'notes'")) + bound('title'),
-    'node',
-    ...TYPING,
-  ],
+  'text field': [inOwnRoom(await feature('Shared text')) + bound('title'), 'node', ...TYPING],
   'text field with undo': [
-    inOwnRoom(await block('undo', "cluster: 'card'")) + bound('title'),
+    inOwnRoom(await block('reducer-features', "cluster: 'card'")) + bound('title'),
     'node',
     ...TYPING,
   ],
@@ -125,7 +127,7 @@ const RECIPES = {
   ],
   latest: [
     withApp("methods: { setVolume: (text) => text }, reduce: (state = '', text) => text ?? state") +
-      asFunction('volume', await block('instant', "latest: 'volume'")),
+      asFunction('volume', await block('reference/documents', "latest: 'volume'")),
     'node',
     'add(`${node.getState()} ${word}`)',
     "node.getState().split(' ').slice(1)",
@@ -133,7 +135,7 @@ const RECIPES = {
   // Adding strings shows the order and any repetition.
   combine: [
     withApp("methods: { moveBy: (by) => by }, reduce: (state = '', by) => state + (by ?? '')") +
-      asFunction('distance', await block('instant', 'combine:')),
+      asFunction('distance', await block('reference/documents', 'combine:')),
     'node',
     "(add(' '), add(word))",
     "node.getState().split(' ').filter(Boolean)",
@@ -146,7 +148,7 @@ const RECIPES = {
     'node.getState()',
   ],
   'restoring a version': [
-    `${await block('history', '// restore.js')}\n${withApp('methods, reduce')}`,
+    `${await block('reducer-features', '// restore.js')}\n${withApp('methods, reduce')}`,
     'node',
     'restore(node, { getState: () => ({ items: [...node.getState().items, word] }) })',
     'node.getState().items',
@@ -228,7 +230,7 @@ for (const [name, recipe] of Object.entries(RECIPES)) {
 }
 
 it('a document inside the state: keeps what was typed offline or before a reload, and continues after a rejection', async (t) => {
-  const article = (await block('editors', "cluster: 'article'")).replace(
+  const article = (await block('reducer-features', "cluster: 'article'")).replace(
     /cluster: .*\n.*/,
     `channel: { name: 'websocket', url: '${site.origin.replace('http', 'ws')}/ws', room: 'article' },`,
   )

@@ -166,7 +166,7 @@ describe('recipes for pages', () => {
   })
 
   it('a tab has an id of its own, which survives a reload and which a tab opened by it does not get', async () => {
-    const code = `${await recipe('concepts', 'Identifying tabs')}\nglobalThis.node = node`
+    const code = `${await recipe('reference/reducers', 'Identifying tabs')}\nglobalThis.node = node`
     await serve(context, { 'index.html': '<script type="module" src="main.js"></script>', 'main.js': code })
     const said = async (tab, count) => {
       await tab.waitForFunction((count) => globalThis.node?.getState().length === count, count)
@@ -187,7 +187,7 @@ describe('recipes for pages', () => {
   it('the state gets its new shape, and tabs with an older release ask for a reload', async () => {
     const release = (code) => open({ 'index.html': '<script type="module" src="store.js"></script>', 'store.js': code })
     await add(await release(store), 'milk')
-    const code = await recipe('migrations', 'With a reducer')
+    const code = await recipe('reducer-features', 'Releasing a new version')
     const next = await release(code)
     const state = (tab) => tab.evaluate(async () => {
       const { node } = await import('./store.js')

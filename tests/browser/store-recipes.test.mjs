@@ -1,4 +1,5 @@
-// The recipes of docs/stores.md for Jotai and `useReducer`, as they are written, in real tabs.
+// The recipes of docs/stores.md and reference/stores.md for Jotai and `useReducer`, as they are
+// written, in real tabs.
 import assert from 'node:assert/strict'
 import path from 'node:path'
 import { after, it } from 'node:test'
@@ -65,12 +66,12 @@ const LIST = `import { Provider, useAtom } from 'jotai'
     return all.map(({ id }) => id).join()
   }`
 const TODOS = await code('todos.js')
-const IMPORT = await code('import-saved.js')
+const IMPORT = await code('import-saved.js', 'reference/stores')
 const APPS = {
   'the default store': { './todos.js': TODOS, app: 'export const App = List' },
   "a Provider's store": {
     './todos.js': TODOS.replace(/^board\.attach.*/m, ''),
-    './ShareAtoms.jsx': await code('ShareAtoms.jsx'),
+    './ShareAtoms.jsx': await code('ShareAtoms.jsx', 'reference/stores'),
     app: `import { ShareAtoms } from './ShareAtoms.jsx'
       export const App = () => <Provider><List /><ShareAtoms /></Provider>`,
   },
@@ -148,7 +149,10 @@ it('a reducer with a context shares its data, and keeps its local keys', async (
 })
 
 it("the import of saved atoms and undo.md's shortcuts do nothing on a server", async () => {
-  const withReducer = (await code('store.js', 'undo')).replace(/^[^]*export const title.*/, '')
+  const withReducer = (await block('reducer-features', "cluster: 'card'")).replace(
+    /^[^]*export const title.*/,
+    '',
+  )
   for (const recipe of [IMPORT, await code('shortcuts.js', 'undo'), withReducer])
     assert.doesNotThrow(() => runInNewContext(recipe.replace(/^import .*/gm, '')))
 })

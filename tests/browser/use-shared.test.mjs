@@ -148,7 +148,7 @@ describe('a watcher that writes', () => {
   }
 
   it("the guide's event handler erases nothing", async (t) => {
-    const template = JSON.stringify(await block('shared-state', 'Address.vue', 'vue'))
+    const template = JSON.stringify(await block('documents', 'Address.vue', 'vue'))
     const setup = "() => ({ country: useShared(board, 'country'), city: useShared(board, 'city') })"
     const ann = await open(
       t,

@@ -194,7 +194,9 @@ it('a move visits no more values among 30,000 items than twice those among 1,000
 })
 
 it('docs/reducers.md draws what changes', async (t) => {
-  const [{ code }] = await snippets('docs/reducers.md', 'js')
+  const { code } = (await snippets('docs/reducers.md', 'js')).find(
+    ({ name }) => name === 'Large collections',
+  )
   const drawn = []
   const create = (options) =>
     conflux({ ...options, cluster: undefined, channel: { name: 'memory', room: 'canvas' } })
@@ -213,8 +215,8 @@ it('docs/reducers.md draws what changes', async (t) => {
   assert.deepEqual(drawn, [{ x: 1, y: 2 }, { x: 3, y: 4 }, undefined])
 })
 
-it('docs/reducers.md migrates a map with numeric ids', async () => {
-  const [, snippet] = await snippets('docs/reducers.md', 'ts')
+it('docs/reference/reducers.md migrates a map with numeric ids', async () => {
+  const [snippet] = await snippets('docs/reference/reducers.md', 'ts')
   const { code } = await transform(snippet.code, { loader: 'ts' })
   const body = `${code.replace(/^import .*|^export /gm, '')}\nreturn migrate`
   const shapes = new Function('empty', 'setMany', body)(

@@ -1,4 +1,5 @@
-// The document recipes of testing.md, life-of-a-change.md and reducers.md, as they are written.
+// The document recipes of testing.md, life-of-a-change.md, methods.md and the reference, as they
+// are written.
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { it } from 'node:test'
@@ -21,7 +22,7 @@ it('the tests of docs/testing.md pass, and their process ends', async () => {
   assert.match(stdout, /# pass 2\n# fail 0/)
 })
 
-it('docs/life-of-a-change.md folds offline performs with `latest` and `combine`', async (t) => {
+it('docs/reference/documents.md folds offline performs with `latest` and `combine`', async (t) => {
   const { ann } = await openDocuments(t, {
     initial: { volume: 0, position: 0 },
     methods: {
@@ -31,8 +32,12 @@ it('docs/life-of-a-change.md folds offline performs with `latest` and `combine`'
       },
     },
   })
-  const setVolume = new Function('board', 'volume', await recipe('instant', "latest: 'volume'"))
-  const moveBy = new Function('board', 'distance', await recipe('instant', 'combine:'))
+  const setVolume = new Function(
+    'board',
+    'volume',
+    await recipe('reference/documents', "latest: 'volume'"),
+  )
+  const moveBy = new Function('board', 'distance', await recipe('reference/documents', 'combine:'))
   ann.node.simulate({ isolated: true })
   for (let volume = 1; volume <= 1000; volume++) setVolume(ann, volume)
   assert.equal(ann.status().pending, 1)
@@ -56,8 +61,21 @@ it('docs/life-of-a-change.md is right about `optimistic: false` and the size lim
   assert.deepEqual([ann.get(), ann.rejected], [{ paid: 7, text: '' }, ['TOO_LARGE']])
 })
 
-it('docs/reducers.md merges concurrent edits of a list', async (t) => {
-  const code = `${await recipe('collections', '// shapes.ts')}; return { add, move }`
+it('docs/methods.md gives each caller the number of their own ticket', async (t) => {
+  const code = `${await recipe('methods', '// tickets.ts')}; return { queue, takeNumber }`
+  const run = new Function('createShared', code)
+  const { room: _, ...options } = run((options) => options).queue
+  const { ann, bob } = await openDocuments(t, options)
+  const [asAnn, asBob] = [ann, bob].map((page) => run(() => page))
+  assert.deepEqual(await Promise.all([asAnn.takeNumber(), asAnn.takeNumber()]), [1, 2])
+  await bob.node.read()
+  // Both pages predict 3.
+  const numbers = await Promise.all([asAnn.takeNumber(), asBob.takeNumber()])
+  assert.deepEqual(numbers.toSorted(), [3, 4])
+})
+
+it('docs/reference/merging.md merges concurrent edits of a list', async (t) => {
+  const code = `${await recipe('reference/merging', '// shapes.ts')}; return { add, move }`
   const { ann, bob } = await openDocuments(t, { initial: { shapes: [] } })
   const [asAnn, asBob] = [ann, bob].map((page) => new Function('createShared', code)(() => page))
   asAnn.add('a')

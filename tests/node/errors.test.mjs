@@ -15,8 +15,8 @@ const NO_CODES = [
   'BAD_SNAPSHOT',
   // Parts of a token, and a tag name.
   'ES256', 'HS256', 'JWT', 'RS256', 'INPUT',
-  // HTTP methods, and a signal.
-  'DELETE', 'GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'SIGKILL',
+  // HTTP methods.
+  'DELETE', 'GET', 'HEAD', 'OPTIONS', 'POST', 'PUT',
   // Of the HTTP API. An app waits instead.
   'FILE_NOT_FOUND',
 ]
@@ -43,19 +43,23 @@ const codesOfSources = async () => {
     const files = (await readdir(folder, { recursive: true })).filter((file) => ending.test(file))
     for (const file of files) found.push(...codesIn(await readFile(path.join(folder, file), 'utf8')))
   }
-  // Codes of the operating system, such as ENOSPC, are in the message of an error only.
-  return found.filter((code) => !(code in os.constants.errno))
+  // Codes of the operating system, such as ENOSPC, are in the message of an error only. Signals are not errors.
+  return found.filter((code) => !(code in os.constants.errno) && !(code in os.constants.signals))
 }
 
 describe('docs/errors.md', () => {
   it('has every code that the sources can produce, and no other', async () => {
     assert.deepEqual(sorted(await codesOfSources()), sorted([...codesOfPage, ...NO_CODES]))
   })
+})
+
+describe('docs/reducers.md', async () => {
+  const guide = await readFile('docs/reducers.md', 'utf8')
 
   it('shows a listener for all rejections', async () => {
     const [node] = cluster(conflux, 1, { methods: { add: () => new Error('the list is full') } })
     const shown = []
-    const [, example] = /```js\n(node\.on[\s\S]*?)```/.exec(page)
+    const [, example] = /```js\n(node\.on[\s\S]*?)```/.exec(guide)
     new Function('node', 'show', example)(node, (text) => shown.push(text))
     await assert.rejects(node.perform('add', ['milk']))
     await node.close()
@@ -68,7 +72,7 @@ describe('docs/errors.md', () => {
     }
     const [node] = cluster(conflux, 1, { methods: { add } })
     const shown = []
-    const [, example] = /```js\n(try [\s\S]*?)```/.exec(page)
+    const [, example] = /```js\n(try [\s\S]*?)```/.exec(guide)
     const run = new Function('node', 'show', `return (async () => { ${example} })()`)
     for (let i = 0; i < 2; i++) await run(node, (text) => shown.push(text))
     await run({ perform: () => Promise.reject({ applied: 'unknown' }) }, (text) => shown.push(text))

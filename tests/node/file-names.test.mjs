@@ -1,7 +1,7 @@
 // macOS and Windows ignore the case of file names, so there `./Login` can resolve to `login.ts`.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync, readdirSync } from 'node:fs'
+import { existsSync, globSync, readFileSync } from 'node:fs'
 import path from 'node:path/posix'
 import { it } from 'node:test'
 import { projectFiles } from '../../www/create/project.js'
@@ -81,8 +81,8 @@ it('no template depends on it', () => {
 })
 
 it('the files that a guide adds to a template do not depend on it', () => {
-  for (const page of readdirSync('docs').filter((name) => name.endsWith('.md'))) {
-    const text = readFileSync(`docs/${page}`, 'utf8')
+  for (const page of globSync(['docs/*.md', 'docs/reference/*.md'])) {
+    const text = readFileSync(page, 'utf8')
     const blocks = [...text.matchAll(/^```(?!diff)\w+\n(?:\/\/|<!--) (\S+\.\w+)\s([^]*?)^```/gm)]
     const added = Object.fromEntries(blocks.map(([, name, code]) => [name, code]))
     for (const { title, files } of templates)

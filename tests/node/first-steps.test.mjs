@@ -9,9 +9,10 @@ import { imported as conflux, snippets } from './support.mjs'
 
 const AsyncFunction = (async () => {}).constructor
 
-/** Runs a page's first example with these variables in place of its imports. */
-const runFirst = async (page, result, variables) => {
-  const [{ code }] = await snippets(`docs/${page}.md`, 'js|ts')
+/** Runs the first example of a page or of its section, with these variables in place of its imports. */
+const runFirst = async (page, result, variables, section) => {
+  const blocks = await snippets(`docs/${page}.md`, 'js|ts')
+  const { code } = section ? blocks.find(({ name }) => name === section) : blocks[0]
   const body = transformSync(code.replace(/^import .*|^export /gm, ''), { loader: 'ts' }).code
   const run = new AsyncFunction(...Object.keys(variables), `${body}\nreturn ${result}`)
   return run(...Object.values(variables))
@@ -19,7 +20,7 @@ const runFirst = async (page, result, variables) => {
 
 it('the shopping list logs an item, and rejects it the second time', async (t) => {
   const logged = []
-  const node = await runFirst('concepts', 'node', {
+  const node = await runFirst('reducers', 'node', {
     conflux: (options) =>
       conflux({ ...options, id: 'a', clusterSize: 1, channel: { name: 'memory' } }),
     console: { log: (state) => logged.push(state) },
@@ -31,7 +32,12 @@ it('the shopping list logs an item, and rejects it the second time', async (t) =
 })
 
 it('the typed document picks a winner', async (t) => {
-  const options = await runFirst('typescript', 'board', { createShared: (options) => options })
+  const options = await runFirst(
+    'methods',
+    'board',
+    { createShared: (options) => options },
+    'TypeScript',
+  )
   const { ann } = await openDocuments(t, options)
   await ann.perform('pick', ['a'])
   assert.deepEqual(ann.get(), { cards: [], winner: 'a' })

@@ -34,7 +34,7 @@ await writeFile(path.join(folder, 'package.json'), '{"type": "module"}')
 
 describe('the guide', () => {
   it('shows how to put times and ids into actions', async () => {
-    const node = alone({ ...options(await block('concepts', 'at: this.now')), reduce: (state = [], action) => (action ? [...state, action] : state) })
+    const node = alone({ ...options(await block('reducers', 'at: this.now')), reduce: (state = [], action) => (action ? [...state, action] : state) })
     await node.perform('add', ['milk'])
     const [{ type, text, at, id }] = node.getState()
     assert.ok(type === 'ADD' && text === 'milk' && Math.abs(at - Date.now()) < 10_000 && id.length === 16)
@@ -43,7 +43,7 @@ describe('the guide', () => {
 
   it('shows how to test a method that reads its user', async () => {
     await writeFile(path.join(folder, 'users.js'), app.replace('add: (x) => x', 'add(x) { console.log(this.performer.claims.sub); return x }'))
-    assert.equal(await run('user.mjs', (await block('testing', './app.js')).replace('app.js', 'users.js')), 'ann')
+    assert.equal(await run('user.mjs', (await block('reducer-features', 'node:assert')).replace('app.js', 'users.js')), 'ann')
   })
 
   it('is right that a memory room has a judge, writers and readers', async () => {
@@ -57,7 +57,7 @@ describe('the guide', () => {
   })
 
   it('shows how snapshots carry a Map', async () => {
-    const { serialize, deserialize } = options(await block('concepts', 'deserialize:'))
+    const { serialize, deserialize } = options(await block('reducers', 'deserialize:'))
     const reduce = (state = new Map()) => state
     assert.throws(() => alone({ reduce }), { code: 'NOT_JSON' })
     await alone({ reduce, serialize, deserialize }).close()
@@ -68,7 +68,7 @@ describe('the guide', () => {
   it('shows how to enter a room, which needs none of its guests to keep its state', async () => {
     const relay = await startRelay({ args: ['--memory'] })
     const url = `ws://${relay.address}/ws`
-    const code = (await block('rooms', 'import.meta.hot')).replace(/^import .*|^export /gm, '').replace('{ room:', "{ name: 'websocket', url, WebSocket, room:").replace('import.meta.hot', 'undefined')
+    const code = (await block('reducers', 'import.meta.hot')).replace(/^import .*|^export /gm, '').replace('{ room:', "{ name: 'websocket', url, WebSocket, room:").replace('import.meta.hot', 'undefined')
     const enter = new Function('conflux', 'url', 'WebSocket', 'methods', 'reduce', `${code}; return node`)
     const join = () => enter(conflux, url, WebSocket, { add: (x) => x }, reduce)
     for (const word of ['one', 'two', 'three']) {
@@ -84,7 +84,7 @@ describe('the guide', () => {
   })
 
   it('shows how to test an app and watch a node', async () => {
-    const test = (await block('testing', './app.js')).replace(/channel: .* } }/, "id: 'test', clusterSize: 1, channel: { name: 'memory' }")
+    const test = (await block('reducer-features', 'node:assert')).replace(/channel: .* } }/, "id: 'test', clusterSize: 1, channel: { name: 'memory' }")
     const watch = `node.on('commit', ({ index, term, nodeId, action }) => console.log(index, term, nodeId, action))
       node.on('leader', (id) => console.log(id, 'leads'))
       `
@@ -95,7 +95,7 @@ describe('the guide', () => {
 
   it('shows a React component', async () => {
     const esbuild = await import('esbuild')
-    const { code } = await esbuild.transform(await block('frameworks', 'const Total'), { loader: 'jsx', jsx: 'automatic' })
+    const { code } = await esbuild.transform(await block('reducers', 'const Total'), { loader: 'jsx', jsx: 'automatic' })
     const out = await run('component.js', `
       import { createElement } from 'react'
       import { renderToString } from 'react-dom/server'
@@ -137,7 +137,7 @@ describe('the guide', () => {
     const out = await run('slim.js', `
       import { readFile } from 'node:fs/promises'
       const fetch = () => readFile('node_modules/conflux-wasm/conflux_bg.wasm').then((bytes) => new Response(bytes, { headers: { 'content-type': 'application/wasm' } }))
-      ${await block('bundlers', 'conflux-wasm/slim')}
+      ${await block('reference/bundlers', 'conflux-wasm/slim')}
       const node = conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory' }, methods: { add: (n) => n }, reduce: (s = 0, a) => s + (a ?? 0) })
       await node.perform('add', [7])
       console.log(node.getState())

@@ -1,9 +1,9 @@
-// Runs the commands and the settings of docs/relay*.md as they are written, and the files to which the pages refer.
+// Runs the commands and the settings of docs/relay.md and reference/relay.md as they are written, and the files to which the pages refer.
 import assert from 'node:assert/strict'
 import { execFile, execSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { cp, mkdir, mkdtemp, readFile, readdir, rm, symlink, writeFile } from 'node:fs/promises'
+import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import net from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
@@ -14,13 +14,13 @@ import { needs, needsUnix } from '../needs.mjs'
 import { imported as conflux, freePort, methods, reduce, snippets, startRelay, until } from './support.mjs'
 
 const run = promisify(execFile)
-const pages = (await readdir('docs')).filter((name) => /^relay.*\.md$/.test(name)).sort().map((name) => `docs/${name}`)
+const pages = ['docs/relay.md', 'docs/reference/relay.md']
 const text = (await Promise.all(pages.map((page) => readFile(page, 'utf8')))).join('\n')
 const all = (await Promise.all(pages.map((page) => snippets(page, 'sh|Caddyfile|nginx')))).flat()
 const block = (name) => all.find((one) => one.name === name).code
 const program = path.resolve(process.env.CONFLUX_RELAY ?? 'target/debug/conflux-relay')
 
-describe('docs/relay*.md', () => {
+describe('docs/relay.md and reference/relay.md', () => {
   let folder
   before(async () => {
     folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-relay-page-'))
@@ -34,11 +34,10 @@ describe('docs/relay*.md', () => {
 
   it('has only code that is run here', () => {
     assert.deepEqual(all.map(({ name }) => name), [
-      'Multiple relays',
       // Only whoever builds the relay can run this one.
       'Installation',
       // tests/relay/nginx.test.mjs runs the two for nginx.
-      'Usage', 'TLS', 'TLS, 2', 'TLS, 3', 'systemd', 'Docker', 'Backups',
+      'Usage', 'TLS', 'TLS, 2', 'TLS, 3', 'systemd', 'Docker', 'Backups', 'Multiple relays',
     ])
     assert.match(block('Installation'), /^cargo install --locked --path relay\n$/)
   })

@@ -1,4 +1,5 @@
-// The examples of docs/migrations.md and docs/migrations.md. upgrades.test.mjs runs the one with `migrateAction`.
+// The examples of docs/migrations.md and reducer-features.md. upgrades.test.mjs runs the one with
+// `migrateAction`.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { it } from 'node:test'
@@ -10,7 +11,7 @@ import { imported as conflux } from './support.mjs'
 
 const [second, rollback, renaming] = await Promise.all(
   [
-    example('releases', '# Releasing a new version'),
+    example('migrations', '# Releasing a new version'),
     example('migrations', 'Rolling back'),
     example('migrations', 'Renaming a method'),
   ].map(async (code) => optionsIn(await code)),
@@ -94,7 +95,10 @@ it('a reducer gets its new shape, and an outdated page asks for a reload', async
     t.after(() => node.close())
     return node
   }
-  const code = (await example('migrations', 'With a reducer')).replace(/^import .*|^export /gm, '')
+  const code = (await example('reducer-features', 'Releasing a new version')).replace(
+    /^import .*|^export /gm,
+    '',
+  )
   const release = (conflux, prepend) =>
     new Function('conflux', 'document', `${code}return node`)(conflux, { body: { prepend } })
 

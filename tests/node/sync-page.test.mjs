@@ -50,7 +50,7 @@ it('a document merges typing and clicks, and keeps a selection in its page', asy
 it('a tree merges typing at any depth, and a draft edits it', async (t) => {
   const body = `${tree.code.replace(/^import .*|^export /gm, '')}; return [outline, pathOfText]`
   const [{ initial, merge, local }, pathOfText] = new Function('createShared', body)((it) => it)
-  const { renameCard } = await load({ code: await block('shared-state', '// rename.js') })
+  const { renameCard } = await load({ code: await block('documents', '// rename.js') })
   const { ann, bob } = await openDocuments(t, {
     initial: { ...initial, cards: [{ id: 'c', title: '' }] },
     merge,
@@ -68,7 +68,9 @@ it('a tree merges typing at any depth, and a draft edits it', async (t) => {
 })
 
 it('the last sort wins in a method, and a local sort changes nothing', async (t) => {
-  const code = toJs((await block('sync', 'sortForEverybody')).replace(/^import .*|^export /gm, ''))
+  const code = toJs(
+    (await block('merging', 'sortForEverybody')).replace(/^import .*|^export /gm, ''),
+  )
   const run = new Function(
     'createShared',
     `${code}; return { table, sortForEverybody, rowsToShow }`,

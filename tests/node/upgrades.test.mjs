@@ -123,9 +123,9 @@ describe('a new version of an application', () => {
     }
   })
 
-  it('converts old actions with `migrateAction`, as docs/migrations.md shows', async () => {
-    const { code } = (await snippets('docs/migrations.md')).find(
-      ({ name }) => name === 'With a reducer, 2',
+  it('converts old actions with `migrateAction`, as docs/reference/reducers.md shows', async () => {
+    const { code } = (await snippets('docs/reference/reducers.md')).find(
+      ({ name }) => name === 'After a crash',
     )
     const documented = new Function(`return { version: 3, ${code} }`)()
     const reduce = (state = { texts: [] }, action) => {

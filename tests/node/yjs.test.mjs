@@ -12,7 +12,7 @@ import { Random } from '../package-sim/random.mjs'
 import { listening } from '../relay/app-server.mjs'
 import { eventually, relay } from '../relay/support.mjs'
 import { warnings } from './stores.mjs'
-import { imported as conflux, packageDir, snippets } from './support.mjs'
+import { docSnippets, imported as conflux, packageDir } from './support.mjs'
 import { entry, next, open, sync } from './yjs.mjs'
 
 const { ConfluxProvider, fromDoc, toDoc, yjsOptions } = entry
@@ -250,11 +250,12 @@ const inMemory = (code) =>
     .replace('{ room:', "{ name: 'memory', room:")
     .replace(/cluster: ('\w+'),\s+channel: .*/, "channel: { name: 'memory', room: $1 },")
 
-/** Imports an example of docs/editors.md. */
+/** Imports an example of docs/editors.md, or of the pages that continue it. */
 const example = async (t, heading, change, backend = '') => {
   const folder = await mkdtemp(path.join(packageDir, '../yjs-'))
   t.after(() => rm(folder, { recursive: true }))
-  const { code } = (await snippets('docs/editors.md', 'jsx')).find(({ name }) => name === heading)
+  const blocks = await docSnippets(['editors', 'reference/text', 'reducer-features'], 'jsx')
+  const { code } = blocks.find(({ name }) => name === heading)
   const here = change(code).replace(
     /'conflux-wasm\/?(\w*)'/g,
     (_, name) => `'${pathToFileURL(path.join(packageDir, `${name || 'node'}.js`))}'`,

@@ -17,7 +17,7 @@ const openDevices = async (t, recipe) => {
   const [rules, option] = /^const (local|merge) = .*/m.exec(recipe)
   const address = await createApp('react', {
     app: recipe.replace('createShared({ name:', 'globalThis.board = createShared({ room:'),
-    config: await block('shared-state', '// vite.config.js'),
+    config: await block('documents', '// vite.config.js'),
     'server.js': `${rules}
       const authorize = () => ({ sub: 'guest', role: 'write' })
       export default { shared: { ${option} }, authorize, relayArgs: ['--files', '100000000'] }`,

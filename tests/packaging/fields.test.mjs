@@ -1,4 +1,4 @@
-// The text fields of docs/collaborative-text.md, life-of-a-change.md and undo.md, each in a Vite app and on
+// The text fields of docs/collaborative-text.md and reducer-features.md, each in a Vite app and on
 // a slow connection. `CONFLUX_ENGINE` selects the browser.
 import assert from 'node:assert/strict'
 import { mkdir, writeFile } from 'node:fs/promises'
@@ -15,12 +15,14 @@ const folder = path.join(process.env.CONFLUX_PACKAGING, 'fields')
 const require = createRequire(path.join(folder, 'package.json'))
 const tool = (name) => import(pathToFileURL(require.resolve(name)).href)
 
-const wholeStore = await block('instant', "cluster: 'notes'", 'jsx?')
-const whole = await block('instant', "field.addEventListener('input'")
-const undoStore = await block('undo', "cluster: 'card'", 'jsx?')
-const store = await block('collaborative-text', "cluster: 'notes'", 'jsx?')
+const features = await snippets('docs/reducer-features.md')
+const storeOf = (section) => features.find(({ name }) => name === section).code
+const wholeStore = storeOf('Optimistic updates')
+const whole = await block('reducer-features', "field.addEventListener('input'")
+const undoStore = storeOf('Undo and redo')
+const store = storeOf('Shared text')
 const blocks = await snippets('docs/collaborative-text.md', 'jsx?|vue|svelte')
-// The guide binds a document, and says what to pass with a reducer instead.
+// The guide binds a document, and reducer-features.md says what to pass with a reducer instead.
 const [react, vue, svelte, solid, plain] = blocks
   .map(({ code }) => code)
   .filter((code) => code.includes("'./board.js'"))

@@ -7,7 +7,7 @@ import { run } from '../relay/support.mjs'
 import { load, openProfile, waitFor } from './pages.mjs'
 import { FRAMEWORKS, complaintsIn, createApp, shot } from './vite-app.mjs'
 
-const guide = (text) => block('shared-state', text, 'jsx?|vue|svelte')
+const guide = (text) => block('documents', text, 'jsx?|vue|svelte')
 const board = `${await guide('// board.js')}\nglobalThis.board = board`
 const browser = await launch()
 after(() => browser.close())

@@ -8,10 +8,7 @@ import { concurrently } from '../node/documents.mjs'
 import { importRecipe, recipeFiles, serveDocument } from './document-recipes.mjs'
 import { eventually } from './support.mjs'
 
-const { cardRules } = await importRecipe(
-  await recipeFiles('document-methods', ['cards']),
-  'cards.js',
-)
+const { cardRules } = await importRecipe(await recipeFiles('methods', ['cards']), 'cards.js')
 const NOT_YOURS = 'Only its author may edit a card'
 const A = { id: 'a', author: 'ann', text: 'Milk' }
 const B = { id: 'b', author: 'bob', text: 'Tea' }

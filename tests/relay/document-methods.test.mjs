@@ -17,8 +17,9 @@ const files = {
   'permissions.js': `export const authorize = ({ headers: { cookie: sub } }) =>
     ({ sub, role: 'write', claims: { history: true, moderator: sub === 'ann' } })`,
 }
-for (const name of ['voting', 'cards', 'retro', 'retro-server', 'retro-test'])
-  files[`${name}.js`] = toJs(await block('document-methods', `// ${name}.ts`))
+for (const name of ['voting', 'cards', 'retro', 'retro-server'])
+  files[`${name}.js`] = toJs(await block('methods', `// ${name}.ts`))
+files['retro-test.js'] = toJs(await block('reference/documents', '// retro-test.ts'))
 const cwd = project(files)
 const load = (name) => import(pathToFileURL(path.join(cwd, name)).href)
 const [{ board: voting }, { rules }, { default: options }] = await Promise.all(

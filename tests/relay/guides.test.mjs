@@ -58,19 +58,17 @@ it("a reducer's timer adds to a second outbox, also without users", async (t) =>
   assert.deepEqual([bob.getState().timers, announced], [[], [timers[0].id]])
 })
 
-for (const page of ['rooms', 'frameworks']) {
-  it(`docs/${page}.md joins a room, whose state stays when the connection is lost`, async (t) => {
-    const methods = { add: (text) => ({ type: 'ADD', text }) }
-    const reduce = (state = [], action) => (action ? [...state, action.text] : state)
-    const server = await listening(t, { methods, reduce })
-    const node = await runPage(t, server.site, [page, 'import.meta.hot'], { methods, reduce })
-    assert.equal(node.status().hasState, false)
-    await node.perform('add', ['milk'])
-    await server.close()
-    await until([node], () => !node.status().connected)
-    assert.deepEqual([node.status().hasState, node.getState()], [true, ['milk']])
-  })
-}
+it('docs/reducers.md joins a room, whose state stays when the connection is lost', async (t) => {
+  const methods = { add: (text) => ({ type: 'ADD', text }) }
+  const reduce = (state = [], action) => (action ? [...state, action.text] : state)
+  const server = await listening(t, { methods, reduce })
+  const node = await runPage(t, server.site, ['reducers', 'import.meta.hot'], { methods, reduce })
+  assert.equal(node.status().hasState, false)
+  await node.perform('add', ['milk'])
+  await server.close()
+  await until([node], () => !node.status().connected)
+  assert.deepEqual([node.status().hasState, node.getState()], [true, ['milk']])
+})
 
 it('docs/life-of-a-change.md is right that a user whom `authorize` turns away is not `refused`', async (t) => {
   const node = visitor(t, (await listening(t)).site)
@@ -79,9 +77,9 @@ it('docs/life-of-a-change.md is right that a user whom `authorize` turns away is
   assert.deepEqual([node.errors[0].code, phase, hasState], ['UNAUTHORIZED', 'forming', false])
 })
 
-it('docs/rooms.md tells a user whom `authorize` denies', async (t) => {
+it('docs/reducer-features.md tells a user whom `authorize` denies', async (t) => {
   const { site } = await listening(t, { authorize: ({ headers }) => ({ sub: headers.cookie }) })
-  const code = (await recipe('rooms', 'UNAUTHORIZED')).replace(/^import .*/gm, '')
+  const code = (await recipe('reducer-features', 'UNAUTHORIZED')).replace(/^import .*/gm, '')
   const listen = new Function('node', 'location', 'alert', code)
   for (const [user, expected] of [
     [undefined, '/login.html'],
@@ -94,9 +92,12 @@ it('docs/rooms.md tells a user whom `authorize` denies', async (t) => {
   }
 })
 
-it('docs/presence.md sends typed cursors and reactions', async (t) => {
+it('docs/reference/documents.md sends typed cursors and reactions', async (t) => {
   const { site } = await listening(t)
-  const code = (await recipe('presence', 'type Reaction')).replace(/^import .*|^export /gm, '')
+  const code = (await recipe('reference/documents', 'type Reaction')).replace(
+    /^import .*|^export /gm,
+    '',
+  )
   const use = new Function('node', `${code}; return { node, point, cursors, react, onReaction }`)
   const [ann, bob] = ['ann', 'bob'].map((user) => use(visitor(t, site, user)))
   await Promise.all([ann.node.ready, bob.node.ready])

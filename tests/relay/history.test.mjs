@@ -351,7 +351,7 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
   })
 
   it('restores a version with the reducer of the docs, and with a store', async (t) => {
-    const { code } = (await snippets('docs/history.md', 'js')).find(({ code }) =>
+    const { code } = (await snippets('docs/reducer-features.md', 'js')).find(({ code }) =>
       code.startsWith('// restore.js'),
     )
     const [recipe, server] = [

@@ -116,6 +116,6 @@ it('is ready after a room was imported into its unused folder', async (t) => {
 
 it('counts every documented close code from zero', async (t) => {
   const server = await relay(t)
-  const codes = readFileSync('docs/relay.md', 'utf8').match(/(?<=^\| )\d{4}/gm)
+  const codes = readFileSync('docs/reference/relay.md', 'utf8').match(/(?<=^\| )\d{4}/gm)
   for (const code of codes) assert.equal(await server.metric(`closed_total{code="${code}"}`), 0)
 })

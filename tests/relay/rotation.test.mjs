@@ -144,7 +144,8 @@ describe('keys', { concurrency: true }, () => {
   })
 
   it("the docs' commands create a key pair that works", { skip: needs('openssl') }, async (t) => {
-    const [{ code }] = await snippets('docs/authentication.md', 'sh')
+    const blocks = await snippets('docs/authentication.md', 'sh')
+    const { code } = blocks.find(({ name }) => name === 'Key types')
     const [commands, flags] = code.trim().split('\nconflux-relay ')
     const cwd = folderWith()
     await run('sh', ['-ec', commands], { cwd })

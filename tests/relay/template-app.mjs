@@ -33,7 +33,7 @@ export const templateFiles = (share = 'devices', api = 'reducer') => {
 export const templateApp = async (files) =>
   project({ ...templateFiles('devices', 'document'), ...(await filesOf('production')), ...files })
 
-/** The same without `--document`, changed as that page's section "With a reducer" says. */
+/** The same without `--document`, changed as "Your server" in docs/reducer-features.md says. */
 export const reducerApp = async (files) => {
   const template = templateFiles()
   const { 'src/board.ts': _, ...guide } = await filesOf('production')

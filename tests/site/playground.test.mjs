@@ -1,6 +1,6 @@
 // The playground. Apart from typing and the phone layout, these tests run in all three engines.
 import assert from 'node:assert/strict'
-import { readFile, readdir } from 'node:fs/promises'
+import { glob, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { it } from 'node:test'
 import { fromFragment, toFragment } from '../../www/site/playground/fragment.js'
@@ -135,7 +135,9 @@ it("gives a program neither the network nor the site's storage", async (t) => {
 })
 
 it('runs every example that the docs link to it, and commits its first click', async (t) => {
-  const pages = (await readdir(path.join(folder, 'docs'))).filter((name) => name.endsWith('.html'))
+  const pages = await Array.fromAsync(
+    glob(['*.html', 'reference/*.html'], { cwd: path.join(folder, 'docs') }),
+  )
   const texts = await Promise.all(
     pages.map((name) => readFile(path.join(folder, 'docs', name), 'utf8')),
   )

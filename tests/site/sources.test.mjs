@@ -11,7 +11,10 @@ import { folder, openWebsite } from './host.mjs'
 
 const { url, browser } = await openWebsite()
 const read = (file) => readFileSync(file, 'utf8')
-const guides = readdirSync('docs').filter((name) => name.endsWith('.md'))
+const guides = [
+  ...readdirSync('docs'),
+  ...readdirSync('docs/reference').map((name) => `reference/${name}`),
+].filter((name) => name.endsWith('.md'))
 
 it('the list leads to every file of every example, as a page and as a download', async (t) => {
   const page = await openPage(await openContext(t, browser), `${url}examples/`)
@@ -46,14 +49,14 @@ it('the list leads to every file of every example, as a page and as a download',
 
 it("each link of a guide to an example's file leads to that file", () => {
   const links = guides.flatMap((guide) =>
-    [...read(`docs/${guide}`).matchAll(/\]\(\.\.\/www\/examples\/([\w-]+)\/([^)#]+)/g)].map(
-      ([, name, file]) => ({ guide, name, file }),
+    [...read(`docs/${guide}`).matchAll(/\]\(((?:\.\.\/)+)www\/examples\/([\w-]+)\/([^)#]+)/g)].map(
+      ([, root, name, file]) => ({ guide, root, name, file }),
     ),
   )
   assert.ok(links.length > 10)
-  for (const { guide, name, file } of links) {
+  for (const { guide, root, name, file } of links) {
     const html = read(`${folder}/docs/${guide.replace(/md$/, 'html')}`)
-    assert.ok(html.includes(`href="../examples/${name}.html#${file}"`), `${guide}: ${file}`)
+    assert.ok(html.includes(`href="${root}examples/${name}.html#${file}"`), `${guide}: ${file}`)
     assert.ok(read(`${folder}/examples/${name}.html`).includes(`id="${file}"`), file)
   }
 })

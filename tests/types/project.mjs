@@ -46,7 +46,9 @@ const extractExamples = (page) => {
     writeFileSync(path.join(project, 'examples', name), '\n'.repeat(line) + code)
   }
 }
-const docs = readdirSync('docs').map((name) => `docs/${name}`)
+const docs = ['docs', 'docs/reference'].flatMap((folder) =>
+  readdirSync(folder).map((name) => `${folder}/${name}`),
+)
 for (const page of [...docs, 'README.md', 'www/package/README.md']) {
   // The code of each of these pages is a project with its own type check.
   if (page.endsWith('.md') && !/\/(angular|nextjs|tutorial)\./.test(page)) extractExamples(page)

@@ -1,5 +1,5 @@
 // What the search indexes, and how it ranks: an error code's row, then a topic's own guide, then
-// the sections of the guides, and last the API reference and the internals.
+// the sections of the guides, and last the reference pages, the API and the internals.
 //
 // VitePress sends these functions to the browser as text. Those that run there (`tokenize`,
 // `processTerm` and the `searchOptions`) can use nothing else in this file.
@@ -45,7 +45,7 @@ export const searchOptions = (contents) => {
   const extractField = ({ id, title, titles, text }, field) => {
     const [page, anchor] = id.split('#')
     const name = path.posix.basename(page, '.html')
-    const isReference = /\/(api|internals)\//.test(page)
+    const isReference = /\/(api|internals|reference)\//.test(page)
     const isGuide = titles.length === 0 && !isReference && covers.has(name)
     const isCode = name === 'errors' && /^[A-Z]/.test(anchor)
     // Of two guides on a topic, the earlier one in the contents is the more basic.
