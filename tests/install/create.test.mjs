@@ -51,8 +51,8 @@ for (const framework of FRAMEWORKS) {
   for (const [share, ...more] of [
     ['tabs'],
     ['devices'],
-    ['tabs', '--document'],
-    ['devices', '--document'],
+    ['tabs', '--reducer'],
+    ['devices', '--reducer'],
   ]) {
     it(`${[framework, share, ...more].join(', ')}: installs, runs, has correct types, passes its test and builds`, async (t) => {
       const [name, began] = [[framework, share, ...more].join('-'), performance.now()]
@@ -78,7 +78,7 @@ for (const framework of FRAMEWORKS) {
         version,
       )
       assert.match(await readFile(path.join(options.cwd, '.gitignore'), 'utf8'), /node_modules/)
-      assert.equal(existsSync(path.join(options.cwd, 'src/board.ts')), more.includes('--document'))
+      assert.equal(existsSync(path.join(options.cwd, 'src/board.ts')), !more.includes('--reducer'))
       await npm(['install'], options)
       await serving('dev', options, async (address) => {
         await sharesTodos(browser, address, share)
@@ -110,14 +110,14 @@ it('Next.js: installs, and works in development and production', async (t) => {
 const processesIn = async (cwd) =>
   (await run('ps', ['-A', '-ww', '-o', 'args='])).split('\n').filter((line) => line.includes(cwd))
 
-const createWithServer = async (name) => {
-  const flags = ['--framework', 'react', '--share', 'devices']
+const createWithServer = async (name, ...more) => {
+  const flags = ['--framework', 'react', '--share', 'devices', ...more]
   await npm(['create', 'conflux@latest', name, '--', ...flags], { cwd: folder, env })
   return { cwd: path.join(folder, name), env }
 }
 
 it('an app with a server goes from development to production, and survives SIGKILL', async () => {
-  const options = await createWithServer('own-server')
+  const options = await createWithServer('own-server', '--reducer')
   const { cwd } = options
   const isClean = () => eventually(async () => (await processesIn(cwd)).length === 0)
 

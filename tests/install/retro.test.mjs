@@ -21,7 +21,7 @@ const browser = await launch()
 after(() => browser.close())
 
 before(async () => {
-  const flags = ['--framework', 'react', '--share', 'devices']
+  const flags = ['--reducer', '--framework', 'react', '--share', 'devices']
   await run('npx', ['--package', ...starting('create-'), 'create-conflux', 'retro', ...flags], {
     cwd: path.dirname(options.cwd),
     env,

@@ -59,16 +59,16 @@ it(
     assert.deepEqual(await once(child, 'exit'), [0, null])
     assert.deepEqual(Object.keys(JSON.parse(read('shop/package.json')).dependencies), [
       'conflux-wasm',
+      'zod',
       'svelte',
       'conflux-relay',
       'express',
-      'zod',
     ])
-    assert.match(read('shop/src/store.ts'), /reduce/)
+    assert.match(read('shop/src/board.ts'), /createShared/)
   },
 )
 
-it('creates a document with --document, and a reducer without it', (t) => {
+it('creates a document by default, and a reducer with --reducer', (t) => {
   const { at, read, create } = sandbox(t)
   const textOf = (folder) =>
     readdirSync(at(folder), { recursive: true })
@@ -78,10 +78,10 @@ it('creates a document with --document, and a reducer without it', (t) => {
   for (const framework of ['react', 'vue', 'svelte', 'solid', 'none']) {
     for (const share of ['tabs', 'devices']) {
       const [name, flags] = [`${framework}-${share}`, ['--framework', framework, '--share', share]]
-      create(`a/${name}`, ...flags)
+      create('--reducer', `a/${name}`, ...flags)
       assert.match(read(`a/${name}/src/reducer.ts`), /function reduce/)
       assert.doesNotMatch(textOf(`a/${name}`), /createShared|useShared|board/)
-      create('--document', `b/${name}`, ...flags)
+      create(`b/${name}`, ...flags)
       const address = `${share === 'tabs' ? 'name' : 'room'}: '${name}'`
       assert.ok(read(`b/${name}/src/board.ts`).includes(address), name)
       assert.doesNotMatch(textOf(`b/${name}`), /reduce|store\.ts|\.\/store|__[A-Z]+__/)
@@ -89,21 +89,28 @@ it('creates a document with --document, and a reducer without it', (t) => {
   }
 })
 
-it('finds --document in the environment, where npm puts it when the separator is missing', (t) => {
+it('accepts --document as the name of the default, and both flags for Next.js', (t) => {
+  const { at, create } = sandbox(t)
+  assert.equal(create('app', '--document', ...FLAGS).status, 0)
+  assert.ok(existsSync(at('app/src/board.ts')))
+  for (const api of ['document', 'reducer'])
+    assert.equal(create(api, `--${api}`, '--framework', 'next').stderr, '')
+})
+
+it('finds --reducer in the environment, where npm puts it when the separator is missing', (t) => {
   const { cwd, at } = sandbox(t)
-  for (const [value, expected] of [
-    ['true', true],
-    ['false', false],
-    ['', false],
-  ]) {
-    const env = { ...process.env, npm_config_document: value }
-    const name = `app-${value}`
-    assert.equal(
-      spawnSync(process.execPath, [program, name, 'vue', 'tabs'], { cwd, env }).status,
-      0,
-    )
-    assert.equal(existsSync(at(`${name}/src/board.ts`)), expected, value)
+  const create = (name, variables) =>
+    spawnSync(process.execPath, [program, name, 'vue', 'tabs'], {
+      cwd,
+      env: { ...process.env, ...variables },
+      encoding: 'utf8',
+    })
+  for (const value of ['true', 'false', '']) {
+    assert.equal(create(`app-${value}`, { npm_config_reducer: value }).status, 0)
+    assert.equal(existsSync(at(`app-${value}/src/reducer.ts`)), value === 'true', value)
   }
+  const both = create('both', { npm_config_reducer: 'true', npm_config_document: 'true' })
+  assert.match(both.stderr, /--document or --reducer/)
 })
 
 it('derives a safe name from any folder, and writes beside other files', (t) => {
@@ -117,7 +124,7 @@ it('derives a safe name from any folder, and writes beside other files', (t) => 
     if (folder === 'existing') mkdirSync(at('existing/.git'), { recursive: true })
     assert.equal(create(folder, '--', ...FLAGS).status, 0)
     assert.equal(JSON.parse(read(`${folder}/package.json`)).name, name)
-    assert.ok(read(`${folder}/src/store.ts`).includes(`room: '${name}'`))
+    assert.ok(read(`${folder}/src/board.ts`).includes(`room: '${name}'`))
   }
 })
 
@@ -138,6 +145,7 @@ it('understands the values that npm passes when the separator is missing', (t) =
   create('app', 'tabs', 'vue')
   assert.deepEqual(Object.keys(JSON.parse(read('app/package.json')).dependencies), [
     'conflux-wasm',
+    'zod',
     'vue',
   ])
 })
@@ -145,11 +153,11 @@ it('understands the values that npm passes when the separator is missing', (t) =
 it('writes nothing if a file exists', (t) => {
   const { at, read, create } = sandbox(t)
   for (const name of ['one/src', 'two', 'three']) mkdirSync(at(name), { recursive: true })
-  for (const name of ['one/src/store.ts', 'two/src', 'file']) writeFileSync(at(name), 'mine')
+  for (const name of ['one/src/board.ts', 'two/src', 'file']) writeFileSync(at(name), 'mine')
   symlinkSync(at('elsewhere'), at('three/index.html'), 'junction')
   const before = readdirSync(at('.'), { recursive: true })
   for (const [folder, named] of [
-    ['one', 'store.ts'],
+    ['one', 'board.ts'],
     ['two', 'src'],
     ['three', 'index.html'],
     ['file', 'file'],
@@ -162,7 +170,7 @@ it('writes nothing if a file exists', (t) => {
     )
   }
   assert.deepEqual(
-    [readdirSync(at('.'), { recursive: true }), read('one/src/store.ts')],
+    [readdirSync(at('.'), { recursive: true }), read('one/src/board.ts')],
     [before, 'mine'],
   )
 })
@@ -176,7 +184,7 @@ it('explains bad arguments', (t) => {
     ],
     [['my', 'app'], /^INVALID_ARGUMENT: Expected one name/],
     [['app', '--template', 'react'], /^INVALID_ARGUMENT: .*--template/],
-    [['app', '--document', '--framework', 'next'], /^INVALID_ARGUMENT: .*remove --document/],
+    [['app', '--document', '--reducer', ...FLAGS], /^INVALID_ARGUMENT: .*--document or --reducer/],
     [['app', '--document=no'], /^INVALID_ARGUMENT: .*--document/],
     [['app', '--framework', 'react'], /^MISSING_ARGUMENT: --share/],
   ])

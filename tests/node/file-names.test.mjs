@@ -38,7 +38,7 @@ const ambiguitiesIn = (files) => {
 }
 
 const templates = [
-  { framework: 'next', share: 'devices', api: 'reducer' },
+  ...['document', 'reducer'].map((api) => ({ framework: 'next', share: 'devices', api })),
   ...['react', 'vue', 'svelte', 'solid', 'none'].flatMap((framework) =>
     ['tabs', 'devices'].flatMap((share) =>
       ['document', 'reducer'].map((api) => ({ framework, share, api })),

@@ -35,14 +35,14 @@ const create = (framework, share, ...flags) => {
 await writeFile(path.join(process.env.CONFLUX_PACKAGING, 'lerna.json'), '{}')
 
 for (const framework of FRAMEWORKS) {
-  it(`${framework} has correct types, and shares its list between tabs`, async () => {
-    const options = create(framework, 'tabs')
+  it(`${framework} with a reducer has correct types, and shares its list between tabs`, async () => {
+    const options = create(framework, 'tabs', '--reducer')
     await npm(['run', 'check'], options)
     await serving('dev', options, (address) => sharesTodos(browser, address, 'tabs'))
   })
 
   it(`${framework} with a document has correct types, and shares its list between tabs`, async () => {
-    const options = create(framework, 'tabs', '--document')
+    const options = create(framework, 'tabs')
     await npm(['run', 'check'], options)
     await serving('dev', options, async (address) => {
       await sharesTodos(browser, address, 'tabs')
@@ -66,8 +66,8 @@ const installRelay = async () => {
   return { ...process.env, CONFLUX_RELAY: undefined }
 }
 
-it('the template for devices starts its server, serves no private files, and passes its test', async () => {
-  const options = create('svelte', 'devices')
+it('the template with a reducer for devices starts its server, serves no private files, and passes its test', async () => {
+  const options = create('svelte', 'devices', '--reducer')
   const at = (name) => path.join(options.cwd, name)
   options.env = await installRelay()
   await writeFile(at('.npmrc'), '')
@@ -84,7 +84,7 @@ it('the template for devices starts its server, serves no private files, and pas
 })
 
 it('the template with a document for devices passes its test, and works in production', async () => {
-  const options = { ...create('react', 'devices', '--document'), env: await installRelay() }
+  const options = { ...create('react', 'devices'), env: await installRelay() }
   for (const script of ['check', 'test', 'build']) await npm(['run', script], options)
   await serving('start', options, (address) => admitsNobody(browser, address))
   await addLogin(options)

@@ -1,4 +1,4 @@
-// The app of `npm create conflux -- --document --share devices`, with the files that the docs add.
+// The app of `npm create conflux -- --share devices`, with the files that the docs add.
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { projectFiles } from '../../www/create/project.js'
@@ -33,7 +33,7 @@ export const templateFiles = (share = 'devices', api = 'reducer') => {
 export const templateApp = async (files) =>
   project({ ...templateFiles('devices', 'document'), ...(await filesOf('production')), ...files })
 
-/** The same without `--document`, changed as "Your server" in docs/reducer-features.md says. */
+/** The same with `--reducer`, changed as "Your server" in docs/reducer-features.md says. */
 export const reducerApp = async (files) => {
   const template = templateFiles()
   const { 'src/board.ts': _, ...guide } = await filesOf('production')

@@ -26,12 +26,18 @@ const QUESTIONS = {
 }
 const valuesOf = (/** @type {keyof typeof QUESTIONS} */ flag) =>
   QUESTIONS[flag].options.map(({ value }) => value)
-const USAGE = `Usage: npm create conflux@latest [NAME] -- [--document] [--framework ${valuesOf('framework').join('|')}] [--share ${valuesOf('share').join('|')}]`
+const USAGE = `Usage: npm create conflux@latest [NAME] -- [OPTIONS]
+
+  --framework ${valuesOf('framework').join('|')}
+  --share ${valuesOf('share').join('|')}
+  --document  Shares a document, which you edit like local state. This is the default.
+  --reducer   Shares the state of your own actions and reducer.`
 
 const readArguments = () => {
   try {
     const options = /** @type {const} */ ({
       document: { type: 'boolean' },
+      reducer: { type: 'boolean' },
       framework: { type: 'string' },
       share: { type: 'string' },
       help: { type: 'boolean', short: 'h' },
@@ -51,8 +57,11 @@ const readArguments = () => {
     if (rest.some((value) => value !== framework && value !== share))
       throw new Error(`Expected one name, but got: ${positionals.join(', ')}`)
     // A flag that has no value is then only in the environment.
-    const document = process.env.npm_config_document === 'true'
-    return { document, framework, share, ...values, name }
+    const [document, reducer] = /** @type {const} */ (['document', 'reducer']).map(
+      (flag) => values[flag] ?? process.env[`npm_config_${flag}`] === 'true',
+    )
+    if (document && reducer) throw new Error('Pass either --document or --reducer, not both.')
+    return { framework, share, ...values, reducer, name }
   } catch (/** @type {any} */ error) {
     throw fail('INVALID_ARGUMENT', `${error.message}\n${USAGE}`)
   }
@@ -106,12 +115,7 @@ const main = async () => {
       prompts.text({ message: 'Project name', placeholder: 'my-app', defaultValue: 'my-app' }),
     ))
   const framework = await choose('framework', given.framework)
-  if (framework === 'next' && given.document)
-    throw fail(
-      'INVALID_ARGUMENT',
-      'The Next.js template uses a reducer: remove --document, or choose another framework.',
-    )
-  const api = given.document ? 'document' : 'reducer'
+  const api = given.reducer ? 'reducer' : 'document'
   const share = await choose('share', given.share ?? (framework === 'next' ? 'devices' : undefined))
   if (framework === 'next' && share !== 'devices')
     throw fail('INVALID_ARGUMENT', 'The Next.js template shares between devices: remove --share.')
