@@ -21,11 +21,11 @@ const browser = await launch()
 after(() => browser.close())
 
 const VITE = 'node_modules/vite/bin/vite.js'
-const BOARD = await block('shared-state', '// board.js')
+const BOARD = await block('documents', '// board.js')
 const WITH_ROOMS = {
   'board.js': BOARD.replace('name:', 'room:'),
-  'server.js': await block('shared-state', '// server.js'),
-  'vite.config.js': await block('shared-state', '// vite.config.js'),
+  'server.js': await block('documents', '// server.js'),
+  'vite.config.js': await block('documents', '// vite.config.js'),
 }
 
 /** The page's script, which also imports these entries. */

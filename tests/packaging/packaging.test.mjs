@@ -146,17 +146,17 @@ describe('webpack', () => {
   })
 })
 
-describe('hot reload, as docs/bundlers.md shows it', () => {
+describe('hot reload, as docs/reference/bundlers.md shows it', () => {
   const files = async () => {
-    const recipes = await snippets('docs/bundlers.md')
+    const recipes = await snippets('docs/reference/bundlers.md')
     const recipe = (name) => recipes.find((one) => one.name === name).code
-    const room = `import conflux from 'conflux-wasm'\n${recipe('Hot module replacement')}`
+    const room = `import conflux from 'conflux-wasm'\n${recipe('Hot module replacement with a reducer')}`
     return {
       page: `<!doctype html>${HTML}`,
       store: STORE,
       room,
       fixed: room.replace(/channel: .*/, "id: 'a', clusterSize: 1, channel: { name: 'broadcast', channel: 'board' },"),
-      main: MAIN + recipe('Hot module replacement, 2') + 'globalThis.node = node',
+      main: MAIN + recipe('Hot module replacement with a reducer, 2') + 'globalThis.node = node',
     }
   }
   /** The documented room, on a relay that runs until the test ends. */

@@ -1,4 +1,4 @@
-import type { SharedServerOptions } from 'conflux-wasm/server'
+import type { ServerConfig } from 'conflux-wasm/server'
 import { saveTitle, titleOf } from '../lib/db'
 import { type Doc, rules } from './document'
 
@@ -10,4 +10,4 @@ export default {
   shared: rules,
   seed: async ({ room }) => ({ ...rules.initial, title: (await titleOf(room)) ?? '' }),
   mirror: ({ room, state, index }) => saveTitle(room, state.title, index),
-} satisfies SharedServerOptions<Doc>
+} satisfies ServerConfig<Doc>

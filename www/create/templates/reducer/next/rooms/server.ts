@@ -1,4 +1,4 @@
-import type { ServerOptions } from 'conflux-wasm/server'
+import type { ServerConfig } from 'conflux-wasm/server'
 import { saveTitle, titleOf } from '../lib/db'
 import { type Doc, empty, methods, reduce } from './document'
 
@@ -11,4 +11,4 @@ export default {
   reduce,
   seed: async ({ room }) => ({ ...empty, title: (await titleOf(room)) ?? '' }),
   mirror: ({ room, state, index }) => saveTitle(room, state.title, index),
-} satisfies ServerOptions<Doc, typeof methods>
+} satisfies ServerConfig<Doc, typeof methods>
