@@ -160,7 +160,7 @@ impl Client {
             if !is_restored {
                 self.sessions[at].unsent = Seq::MAX;
             }
-            let why = "the cluster or room was reset while this perform was pending: it may have taken effect before that";
+            let why = "the shared data was reset while this perform was pending: it may have taken effect before that";
             self.lose_session(at, why);
         }
     }

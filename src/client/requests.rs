@@ -83,7 +83,8 @@ impl Client {
         let Some(pending) = performs.get_mut(seq).filter(|it| !it.timed_out) else { return };
         pending.timed_out = true;
         let message = format!(
-            "{lost} leaders in a row stopped responding during {}: it may have taken effect",
+            "{lost} servers or tabs in a row stopped responding during {}: it may have taken \
+             effect",
             CallName(&pending.perform.method)
         );
         let ticket = pending.perform.ticket;

@@ -87,7 +87,7 @@ fn describe(reason: StopReason) -> Failure {
     match reason {
         StopReason::StorageLost => Failure::new(
             "STORAGE_LOST",
-            "the storage of this cluster was deleted while the page was open: reload the page",
+            "the stored data was deleted while the page was open: reload the page",
         ),
         StopReason::Foreign(why) => Failure::new("FOREIGN_CLUSTER", why),
         StopReason::Unreadable(why) => Failure::new(
@@ -97,10 +97,9 @@ fn describe(reason: StopReason) -> Failure {
                  have written it: reload the page to get that release"
             ),
         ),
-        StopReason::Destroyed => Failure::new(
-            "DESTROYED",
-            "the cluster and its stored data were deleted: reload the page to start a new one",
-        ),
+        StopReason::Destroyed => {
+            Failure::new("DESTROYED", "the shared data was deleted: reload the page to start over")
+        }
     }
 }
 
@@ -186,7 +185,7 @@ impl Cluster for ElasticCluster {
     }
 
     fn label(&self, node: NodeId) -> String {
-        format!("node {}", name(node))
+        format!("tab {}", name(node))
     }
 
     fn present(&self) -> usize {

@@ -7,14 +7,11 @@ pub(super) fn describe(fault: Fault) -> Failure {
     match fault {
         Fault::Diverged { index, failure, .. } => Failure::new(
             "DIVERGED",
-            format!(
-                "this node's state may differ from the other nodes' since entry {index}: {failure}"
-            ),
+            format!("the state here may differ from the others' since entry {index}: {failure}"),
         ),
-        Fault::Outdated { release } => Failure::new(
-            "OUTDATED",
-            format!("the cluster runs version {release} of the application"),
-        ),
+        Fault::Outdated { release } => {
+            Failure::new("OUTDATED", format!("the data needs version {release} of the application"))
+        }
         Fault::Stopped(failure) => failure,
         Fault::CannotSave(failure) => Failure::new(
             "CANNOT_SAVE",

@@ -107,7 +107,7 @@ fn fixed(options: &SortedMap<String, Value>) -> Result<Checked, Failure> {
              `members`) and an `id`; only `broadcast` and `websocket` work without them"
         )));
     }
-    let id = identifier(options, "id", "string")?;
+    let id = identifier(options, "id", "`id`")?;
     let plan = plan(options, &id)?;
     let room = channel(options)?;
     let cluster = match get(options, "cluster") {
@@ -124,12 +124,12 @@ fn fixed(options: &SortedMap<String, Value>) -> Result<Checked, Failure> {
 fn identifier(
     options: &SortedMap<String, Value>,
     key: &str,
-    noun: &str,
+    subject: &str,
 ) -> Result<String, Failure> {
     let value = text(options, key)?;
     match value.len() {
         1..=MAX_ID => Ok(value),
-        n => Err(invalid(format!("`{key}` must be a {noun} of 1 to {MAX_ID} bytes, got {n}"))),
+        n => Err(invalid(format!("{subject} must have 1 to {MAX_ID} bytes, got {n}"))),
     }
 }
 
@@ -171,12 +171,10 @@ fn common(
 
 /// The options of an elastic cluster.
 fn elastic(options: &SortedMap<String, Value>) -> Result<Checked, Failure> {
-    let cluster = identifier(options, "cluster", "name")?;
+    let cluster = identifier(options, "cluster", "the name")?;
     if *get(options, "id") != Value::Nothing {
         return Err(invalid(
-            "`id` is for clusters with a `clusterSize`: without one, nodes outlive tabs and \
-             generate their own ids"
-                .into(),
+            "`id` needs a `clusterSize`: without one, tabs generate their own ids".into(),
         ));
     }
     match get(options, "storage") {
@@ -185,8 +183,8 @@ fn elastic(options: &SortedMap<String, Value>) -> Result<Checked, Failure> {
         Value::Text(name) if name == "memory" => {
             return Err(Failure::new(
                 "UNSUPPORTED",
-                "a cluster without `clusterSize` keeps its state in IndexedDB, because its nodes \
-                 outlive their tabs: remove `storage`, or set a `clusterSize`",
+                "tabs without `clusterSize` keep their state in IndexedDB: remove `storage`, or \
+                 set a `clusterSize`",
             ));
         }
         other => return Err(wanted("storage", "\"indexeddb\"", other)),
@@ -204,11 +202,11 @@ fn elastic(options: &SortedMap<String, Value>) -> Result<Checked, Failure> {
 /// The options of a room.
 fn room(options: &SortedMap<String, Value>) -> Result<Checked, Failure> {
     for (name, why) in
-        [("id", "the relay assigns the ids"), ("cluster", "`channel.room` names the room")]
+        [("id", "the server assigns the ids"), ("cluster", "`channel.room` names the room")]
     {
         if *get(options, name) != Value::Nothing {
             return Err(invalid(format!(
-                "`{name}` is for clusters: in a room, which has no `clusterSize`, {why}"
+                "`{name}` is not for a room, which has no `clusterSize`: {why}"
             )));
         }
     }
@@ -550,10 +548,10 @@ mod tests {
             failure.code
         };
         assert_eq!(bad("storage", text("memory"), "remove `storage`"), "UNSUPPORTED");
-        bad("id", text("me"), "`id` is for clusters with a `clusterSize`");
+        bad("id", text("me"), "`id` needs a `clusterSize`");
         bad("durability", text("lax"), "must be \"strict\" or \"relaxed\"");
         bad("maxVoters", Value::Number(0.0), "`maxVoters` must be a number from 1");
-        bad("cluster", text(""), "`cluster` must be a name of 1 to");
+        bad("cluster", text(""), "the name must have 1 to");
         bad("cluster", Value::Nothing, "`cluster` is required");
     }
 

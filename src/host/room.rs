@@ -92,8 +92,7 @@ impl RoomCluster {
         let mut actions = vec![Action::Stop(GUEST)];
         if anew {
             let message = format!(
-                "the relay has lost some data of the room `{}`: this node continues from the \
-                 relay's state",
+                "the server has lost some data of the room `{}`: continuing from its state",
                 self.name
             );
             let failure = Failure::new("ROOM_ROLLED_BACK", message);

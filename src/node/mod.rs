@@ -521,6 +521,6 @@ impl<S: Clone + PartialEq> Node<S> {
 }
 
 fn read_only() -> Failure {
-    let message = "this node's token is read-only";
+    let message = "this user's token is read-only";
     Failure::new("FORBIDDEN", message)
 }

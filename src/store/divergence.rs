@@ -328,16 +328,16 @@ impl<S: Clone + PartialEq> Store<S> {
         self.checks.is_other_build &= is_repeatable;
         if self.checks.health == Health::Sound {
             let message = if self.is_replayed(check) {
-                "replaying the stored actions gave another state than they had: if the reducer has \
+                "replaying the stored actions gave another state than they had: if their code has \
                  changed, check the data, and increase `version` for such changes; otherwise check \
                  that it is deterministic"
             } else if is_repeatable {
-                "the state here differs from the other nodes', which seem to run another reducer: \
-                 reload the older pages; if that does not help, check that it is deterministic"
+                "the state here differs from the others', which seem to run other code: reload the \
+                 older pages; if that does not help, check that it is deterministic"
             } else {
-                "the state here differs from the other nodes', and no reducer failed: check that \
-                 the reducer is the same everywhere and deterministic, and that nothing else \
-                 mutates the state"
+                "the state here differs from the others', and no action failed: check that actions \
+                 run the same deterministic code everywhere, and that nothing else mutates the \
+                 state"
             };
             self.report_divergence(check, None, Failure::new("DIVERGED", message));
         }
@@ -348,8 +348,8 @@ impl<S: Clone + PartialEq> Store<S> {
         if again && !self.checks.is_other_build {
             return self.stop(Failure::new(
                 "DIVERGED",
-                "the state here differs again, soon after it was resynchronized: this node's \
-                 reducer differs from the other nodes'",
+                "the state here differs again, soon after it was resynchronized: the others run \
+                 other code",
             ));
         }
         self.checks.health = Health::Diverged;

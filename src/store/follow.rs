@@ -48,7 +48,7 @@ impl<S: Clone + PartialEq> Store<S> {
     /// A state could not be loaded, so this node does not know the state. It still keeps its log
     /// and votes, but it judges nothing.
     pub(super) fn cannot_load(&mut self, failure: &Failure) {
-        let message = format!("the state of the cluster cannot be loaded: {}", failure.message);
+        let message = format!("the shared state cannot be loaded: {}", failure.message);
         self.stop(Failure::new("CANNOT_LOAD", message));
     }
 

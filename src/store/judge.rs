@@ -369,8 +369,8 @@ impl Judge {
         if chunk.seq == active.next && chunk.total > max {
             active.next += 1;
             active.partial = None;
-            let message =
-                format!("the arguments are {} bytes, and the leader's limit is {max}", chunk.total);
+            let (name, bytes) = (super::CallName(&chunk.method), chunk.total);
+            let message = format!("{name} sends {bytes} bytes, and the receiver's limit is {max}");
             let task = Task::Refuse(chunk.method, Failure::new("TOO_LARGE", message));
             self.queue.push_back(Job { session, seq: chunk.seq, task });
         } else if chunk.seq == active.next {

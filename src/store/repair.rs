@@ -74,7 +74,7 @@ impl<S: Clone + PartialEq> Store<S> {
         if fetch.purpose == Purpose::Mend && is_hopeless && relation == Relation::Ahead {
             let failure = Failure::new("BAD_ENTRY", "an entry of the log is damaged");
             self.fetch = None;
-            return self.migration_failed("no node has the older state", &failure);
+            return self.migration_failed("nobody has the older state", &failure);
         }
         asked.retain(|id| !may_go_on || !fetch.refused.contains(id));
         if asked.is_empty() || is_hopeless && may_go_on {

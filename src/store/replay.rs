@@ -105,7 +105,7 @@ impl<S: Clone + PartialEq> Store<S> {
             }
             (Err(failure), way) => {
                 let first = if let Way::ReduceFirst(Err(first)) = way { first } else { failure };
-                self.migration_failed("the reducer failed on an older action", &first);
+                self.migration_failed("an older action failed", &first);
             }
         }
         Step::Idle

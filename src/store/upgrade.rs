@@ -69,7 +69,7 @@ impl<S: Clone + PartialEq> Store<S> {
         };
         Failure::new(
             "OUTDATED",
-            format!("the cluster runs {what}: update this node, for example by reloading the page"),
+            format!("the data needs {what}: update this app, for example by reloading the page"),
         )
     }
 
@@ -304,7 +304,7 @@ impl<S: Clone + PartialEq> Store<S> {
             return;
         }
         let message = format!(
-            "{why}, so the cluster stays at its version, and this node cannot join: {}",
+            "{why}, so the data stays at its version, and this app cannot open it: {}",
             failure.message
         );
         let failure = Failure::new("MIGRATION_FAILED", message);

@@ -53,7 +53,7 @@ pub enum WireError {
     #[error("this is not a Conflux frame")]
     Foreign,
     /// It was written by another version of Conflux.
-    #[error("the frame has version {0}, and this node supports version {VERSION}")]
+    #[error("the frame has version {0}, and this build supports version {VERSION}")]
     Version(u8),
     /// The checksum does not match, or the bytes cannot be decoded.
     #[error("the frame is malformed")]

@@ -342,7 +342,7 @@ describe('storage', () => {
     await away.evaluate("{ dispatchEvent(new PageTransitionEvent('pageshow', { persisted: true })) }")
     await away.waitForFunction("tab.errors.includes('DESTROYED')", null, { polling: 50 })
     assert.deepEqual(await away.evaluate('tab.state()'), [])
-    await assert.rejects(away.evaluate("tab.node.perform('append', ['old user'])"), /were deleted/)
+    await assert.rejects(away.evaluate("tab.node.perform('append', ['old user'])"), /was deleted/)
     assert.deepEqual(await state(next), ['private'])
   })
 

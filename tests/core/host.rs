@@ -244,7 +244,7 @@ fn a_frame_that_cannot_be_read_is_counted_and_its_kind_reported_once() {
     assert_eq!(hosts.host("a").core.status().counters, expected);
     let bad = "this is not a Conflux frame; this and later ones are ignored, and counted in \
                `status().counters`";
-    let version = "the frame has version 1, and this node supports version 3: reload all tabs, so that they run the same release";
+    let version = "the frame has version 1, and this build supports version 3: reload all tabs, so that they run the same release";
     let other = "ignoring frames from another cluster on this channel; this cluster is `test`";
     let expected =
         [error("BAD_FRAME", bad), error("VERSION", version), error("OTHER_CLUSTER", other)];

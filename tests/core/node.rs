@@ -154,7 +154,7 @@ fn a_node_that_cannot_read_its_snapshot_votes_but_judges_nothing() {
     let mut rig = Rig::new(1, "", broken(1), |_| ());
     let bad = Failure::new(
         "CANNOT_LOAD",
-        "the state of the cluster cannot be loaded: the snapshot cannot be read",
+        "the shared state cannot be loaded: the snapshot cannot be read",
     );
     assert_eq!(rig.faults, [Fault::Stopped(bad)]);
     rig.perform(1, "add", "x");
@@ -188,7 +188,7 @@ fn a_state_that_cannot_be_loaded_is_reported() {
     let snapshot =
         Some(Snapshot { last: Position::new(5, 1), members: Members::voters([1, 2, 3]), data });
     let rig = Rig::new(3, "", Saved { snapshot, ..broken(3) }, |_| ());
-    let message = "the state of the cluster cannot be loaded: no";
+    let message = "the shared state cannot be loaded: no";
     assert_eq!(rig.faults, [Fault::Stopped(Failure::new("CANNOT_LOAD", message))]);
     assert!(rig.node.store().is_stopped() && !rig.node.store().is_fit());
 }

@@ -51,7 +51,7 @@ fn an_old_state_is_not_migrated_without_an_action_on_which_the_new_reducer_fails
         assert_eq!(cluster.node(id).node.store().release(), Some(1), "nothing is appended");
         let [(code, message)] = stopped_by(&cluster, id)[..] else { panic!("it stops once") };
         assert_eq!(code, "MIGRATION_FAILED");
-        assert!(message.starts_with("the reducer failed on an older action"), "{message}");
+        assert!(message.starts_with("an older action failed"), "{message}");
     }
     // One with a release that can reduce the action makes the state of all.
     let disk = cluster.kill(2);

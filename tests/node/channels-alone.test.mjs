@@ -620,7 +620,7 @@ describe('redis', () => {
     assert.equal(reports.length, 1)
     const [[code, message]] = reports
     assert.equal(code, 'REDIS')
-    assert.equal(message, 'the Redis server at redis://localhost:6379 cannot be reached (ECONNREFUSED); the node keeps retrying')
+    assert.equal(message, 'the Redis server at redis://localhost:6379 cannot be reached (ECONNREFUSED); Conflux keeps retrying')
     publisher.ready()
     subscriber.fall(new Error('the outage goes on'))
     assert.equal(reports.length, 1)

@@ -66,7 +66,7 @@ describe('only `true` from `validate` accepts', () => {
 describe('a judge that lacks a rule of the page', () => {
   const validate = () => true
   for (const [name, rule, expected] of [
-    ['validate', { validate }, /the page has `validate`, but the room's server or judge has none/],
+    ['validate', { validate }, /the page has `validate`, but the server has none/],
     ['methodsOnly', { methodsOnly: ['todos'] }, /more keys in `methodsOnly` .* which has \[\]/],
   ])
     it(`serves neither its edits nor its calls: ${name}`, async (t) => {

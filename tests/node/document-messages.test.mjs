@@ -1,9 +1,10 @@
-// A document's messages quote the user's text unchanged, and never name `doc` or `dispatch`, which the
-// app does not know.
+// A document's messages quote the user's text unchanged, and never name what the app does not know:
+// `doc`, `dispatch`, nodes, judges or clusters.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { concurrently, entry, openDocuments } from './documents.mjs'
+import { concurrently, createShared, entry, openDocuments } from './documents.mjs'
 import { inDevelopment, warnings } from './stores.mjs'
+import { imported as conflux } from './support.mjs'
 
 const RULES = { initial: { cards: [], doc: {} }, merge: { 'cards.*.text': { kind: 'text' } } }
 
@@ -53,4 +54,112 @@ it('the limits speak of a change', async (t) => {
   }
   assert.match(warned[0], /^conflux: a change is near the size limit/)
   assert.match(ann.messages[0], /^a change sends \d+ bytes, and maxActionBytes is 2000$/)
+})
+
+/** Names of the API, such as `board.node` and `clusterSize`, are not these words. */
+const INTERNAL = /(?<![.-])\b(node(?!\.js)|judge|cluster|leader|guest|reducer|dispatch)s?\b/i
+
+/** The error with which a function throws or rejects. */
+const errorOf = (run) =>
+  Promise.try(run).then(
+    () => assert.fail(`no error from ${run}`),
+    (error) => error,
+  )
+
+/** Takes pairs of an expected code and an error. */
+const assertPlain = (pairs) => {
+  assert.deepEqual(
+    pairs.map(([, { code }]) => code),
+    pairs.map(([code]) => code),
+  )
+  const internal = pairs.map(([, { message }]) => message).filter((it) => INTERNAL.test(it))
+  assert.deepEqual(internal, [])
+}
+
+it('rejections do not speak of nodes, judges or clusters', async (t) => {
+  const { open } = await openDocuments(t, {
+    initial: { title: '', votes: [] },
+    methodsOnly: ['votes'],
+    methods: { fail: () => new Error('no'), later: async () => ({}), pass: () => ({}) },
+    maxActionBytes: 2000,
+  })
+  /** What `onRejected` gets in a page with these options. */
+  const rejection = async (options, edit = (page) => page.set('title', 'x')) => {
+    const { promise, resolve } = Promise.withResolvers()
+    edit(await open({ ...options, onRejected: resolve }))
+    return promise
+  }
+  const long = (page) => page.set('title', 'x'.repeat(3000))
+  const pass = (page, timeout) => page.perform('pass', [], timeout)
+  const offline = (edit) =>
+    rejection({}, (page) => (page.node.simulate({ isolated: true }), edit(page)))
+  assertPlain([
+    ['TOO_LARGE', await rejection({}, long)],
+    ['TOO_LARGE', await rejection({ maxActionBytes: 9000 }, long)],
+    ['NOT_JSON', await rejection({}, (page) => page.set('title', NaN))],
+    ['REJECTED', await rejection({}, (page) => page.set('votes', [1]))],
+    ['FORBIDDEN', await rejection({ channel: { name: 'memory', role: 'read' } })],
+    ['INVALID_OPTIONS', await rejection({ validate: () => true })],
+    ['INVALID_OPTIONS', await rejection({ methodsOnly: ['votes', 'title'] }, pass)],
+    ['METHOD_FAILED', await rejection({}, (page) => page.perform('fail'))],
+    ['ASYNC_METHOD', await rejection({}, (page) => page.perform('later'))],
+    ['UNKNOWN_METHOD', await rejection({}, (page) => page.perform('other'))],
+    ['TIMEOUT', await offline((page) => pass(page, 10))],
+    ['CLOSED', await offline((page) => (pass(page), page.node.close()))],
+    ['CLOSED', await rejection({}, (page) => page.node.close().then(() => void pass(page)))],
+  ])
+})
+
+it('the errors of another version do not speak of them', async (t) => {
+  warnings(t)
+  const { ann, create } = await openDocuments(t, { merge: { title: { kind: 'text' } } })
+  ann.set('title', 'old')
+  await ann.settled()
+  const tabs = (options) => {
+    const channel = { name: 'memory' }
+    const page = createShared({ conflux, name: 'versions', clusterSize: 2, channel, ...options })
+    t.after(page.close)
+    return page
+  }
+  const fail = () => assert.fail('a mistake')
+  const [old] = [tabs({ id: 'a' }), tabs({ id: 'b' })]
+  await old.ready()
+  const broken = tabs({ id: 'c', version: 2, migrate: fail })
+  assertPlain([
+    ['MIGRATION_FAILED', await errorOf(() => broken.loaded().then((node) => node.read()))],
+    ['CANNOT_LOAD', await errorOf(create({ merge: { title: { kind: 'counter' } } }).ready)],
+    [
+      'OUTDATED',
+      await create({ version: 2, migrate: (stored) => stored })
+        .ready()
+        .then(() => errorOf(() => ann.node.read())),
+    ],
+  ])
+})
+
+it('the errors for wrong options and arguments do not speak of them', async (t) => {
+  t.mock.method(console, 'error', () => {})
+  const { ann, create } = await openDocuments(t, { initial: { title: '' } })
+  const [{ openFiles }, { openHistory }, { watchView }, { adoptUnsent }, { createServer }] =
+    await Promise.all(['files', 'history', 'view', 'background', 'server'].map(entry))
+  const inTabs = (options) =>
+    errorOf(async () => (await createShared({ conflux, ...options }).loaded()).read())
+  assertPlain([
+    ['INVALID_OPTIONS', await inTabs({ name: 'x'.repeat(999) })],
+    ['INVALID_OPTIONS', await inTabs({ name: 'tabs', id: 'a' })],
+    ['UNSUPPORTED', await inTabs({ name: 'tabs', storage: 'memory' })],
+    ['UNSUPPORTED', await inTabs({ name: 'tabs' })],
+    ['INVALID_OPTIONS', await errorOf(() => create({ id: 'a' }).loaded())],
+    [
+      'INVALID_OPTIONS',
+      await errorOf(() => createServer({ shared: {}, reduce() {}, authorize() {} })),
+    ],
+    ['UNSUPPORTED', await errorOf(() => ann.node.destroy())],
+    ['UNSUPPORTED', await errorOf(() => openHistory(ann))],
+    ['INVALID_ARGUMENT', await errorOf(() => openHistory({}))],
+    ['INVALID_ARGUMENT', await errorOf(() => openFiles({}))],
+    ['INVALID_ARGUMENT', await errorOf(() => watchView())],
+    ['INVALID_ARGUMENT', await errorOf(() => adoptUnsent(ann))],
+    ['INVALID_ARGUMENT', await errorOf(() => adoptUnsent({}, 'ann'))],
+  ])
 })

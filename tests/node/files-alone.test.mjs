@@ -344,7 +344,7 @@ describe('the lock of a folder', () => {
     const second = open()
     const [what, code, message] = await second.heard()
     assert.deepEqual([what, code], ['reported', 'STORAGE_LOCKED'])
-    assert.match(message, /^another node uses the folder .* waits until it is free: .* give each node a folder of its own$/)
+    assert.match(message, /^another instance uses the folder .* waits until it is free: .* give each a folder of its own$/)
     await second.files.close()
     await first.files.close()
     assert.ok(!existsSync(path.join(folder, 'lock')))

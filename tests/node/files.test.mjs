@@ -293,7 +293,7 @@ describe('a folder', () => {
     const second = start('a', 1)
     const error = await errorOf(second)
     assert.equal(error.code, 'STORAGE_LOCKED')
-    assert.match(error.message, /give each node a folder of its own/)
+    assert.match(error.message, /give each a folder of its own/)
     await second.close()
     await first.perform('append', ['z'])
     await first.close()

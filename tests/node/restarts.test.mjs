@@ -87,7 +87,7 @@ describe('a second node with the same id and folder', () => {
     const { phase, connected, reason } = second.status()
     assert.deepEqual(
       [phase, connected, reason],
-      ['forming', false, 'the node is waiting for its storage, its page or an earlier node'],
+      ['forming', false, 'waiting for storage, the page or an earlier instance'],
     )
     await first.close()
     await pending

@@ -788,7 +788,7 @@ describe('a page', () => {
     first.core.hooks.notice('closed')
     await turn()
     assert.deepEqual(second.core.heard(), [['turn', false]])
-    assert.deepEqual(told, ['conflux: this page already has a node of `todo`, and the new one replaces it'])
+    assert.deepEqual(told, ['conflux: this page has opened `todo` again, which closes the first instance'])
     // A node that is closing already, as a module that is replaced may ask of it, is only waited for.
     second.node.close()
     second.core.heard()
@@ -898,7 +898,7 @@ describe('destroy', () => {
   }
 
   it('is for clusters that store something', () => {
-    assert.throws(() => make().node.destroy(), { code: 'UNSUPPORTED', message: /browser storage, which this node does not use/ })
+    assert.throws(() => make().node.destroy(), { code: 'UNSUPPORTED', message: /browser storage, which is not in use here/ })
   })
 
   it('resolves when everything is deleted and the node has closed, and is no error', async () => {
@@ -992,7 +992,7 @@ describe('a crash of the core', () => {
     Core.last.state = trap('unreachable')
     assert.deepEqual(nodes[1].getState(), [])
     await assert.rejects(waits, { code: 'CRASHED' })
-    await assert.rejects(stays, { code: 'CRASHED', message: /^the core has crashed \(unreachable\), which stopped all nodes in this page or process: reload the page/ })
+    await assert.rejects(stays, { code: 'CRASHED', message: /^the core has crashed \(unreachable\), which stopped Conflux in this page or process: reload the page/ })
     assert.deepEqual(errors.map((list) => list.map(({ code, cause }) => [code, cause.message])), [[['CRASHED', 'unreachable']], [['CRASHED', 'unreachable']]])
     // What the core said while it crashed, or says from its grave, is not passed on.
     Core.last.hooks.notice('error', 'OTHER', 'words')

@@ -33,7 +33,7 @@ describe('storage that throws', () => {
       id: 'a', clusterSize: 1, channel: { name: 'memory', channel: 'fire' }, storage: { name: 'file', path: '/nowhere' }, methods, reduce,
     })
     assert.deepEqual(await outcomes(node), {
-      errors: ['STORAGE_FAILED: storage in a forest cannot be written (the disk is on fire): fix the error and restart the node'],
+      errors: ['STORAGE_FAILED: storage in a forest cannot be written (the disk is on fire): fix the error and restart'],
       codes: ['STORAGE_FAILED', 'STORAGE_FAILED'], phase: 'closed',
     })
   })

@@ -641,7 +641,7 @@ it('names mistakes in the options', (t) => {
   )
   for (const [options, problem] of [
     [{ sync: 'list' }, /array of paths/],
-    [{ conflux: () => ({ ready: Promise.resolve() }) }, /must return a real node/],
+    [{ conflux: () => ({ ready: Promise.resolve() }) }, /must not be a mock/],
     [{ merge: false }, /`merge` cannot be false: remove it, and increase `version`/],
     [{ sync: ['lsit'] }, /`lsit`, which is not a state value/],
     [{ sync: ['list.*'] }, /only `local`/],

@@ -176,7 +176,7 @@ describe('a new version of an application', () => {
     })
     await assert.rejects(node.perform('add', ['bread']), {
       code: 'MIGRATION_FAILED',
-      message: /the reducer failed on an older action.*it knows no actions/,
+      message: /an older action failed.*it knows no actions/,
     })
     await node.close()
   })

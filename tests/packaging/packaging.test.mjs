@@ -218,7 +218,7 @@ describe('hot reload, as docs/reference/bundlers.md shows it', () => {
     const { page, store, main } = await files()
     const notes = await inVite('elastic', { 'index.html': page, 'main.js': main, 'store.js': store }, 'store.js', all)
     assert.equal(notes.length, 5)
-    for (const note of notes) assert.match(note, /already has a node of `board`, and the new one replaces it/)
+    for (const note of notes) assert.match(note, /has opened `board` again/)
   })
 
   it('in Vite, `hot` closes the previous node of a room', async (t) => {

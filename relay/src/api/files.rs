@@ -217,7 +217,7 @@ pub(super) async fn remove(
     target: Target,
 ) -> Result<Json<Value>, Answer> {
     if relay.tokens.is_some() && !target.grant.access.is_judge() {
-        let why = "removing a file requires the role `judge`: remove it on your server";
+        let why = "this token cannot remove a file: remove it on your server";
         return Err(Answer::error(403, "FORBIDDEN", why));
     }
     let Target { seen, quota, .. } = target;

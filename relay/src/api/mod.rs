@@ -153,8 +153,7 @@ async fn perform(
         Perform::parse(&extract::body(&grant, request, limit).await?).map_err(invalid)?;
     let began = Instant::now();
     let turn = timeout(perform.timeout, relay.perform_turns.take(&room, perform.args.len())).await;
-    let busy =
-        |_| Answer::error(503, "BUSY", "other large performs are waiting for this room's judge");
+    let busy = |_| Answer::error(503, "BUSY", "other large performs are waiting for this room");
     let _turn = turn.map_err(busy)?;
     perform.timeout = perform.timeout.saturating_sub(began.elapsed());
     match key {

@@ -19,7 +19,7 @@ use crate::random;
 const TIMEOUTS: (u64, u64) = (10_000, 60_000);
 /// The largest state that is sent.
 const MAX_BYTES: u64 = 256 << 20;
-const NO_JUDGE: &str = "no judge has sent the room's state in time: run `serveRooms` for this room, \
+const NO_JUDGE: &str = "nobody has sent the room's state in time: run `serveRooms` for this room, \
                         or open a page of the application. With tokens, pages need --judges all. \
                         If your server is running, see its log";
 

@@ -278,7 +278,7 @@ fn advice(room: &str, error: &Error) -> String {
             format!("free up space on the relay's disk: it is full for room {room}")
         }
         Error::TooLarge { max, .. } => {
-            format!("over {max} bytes: the judge ignores --max-room in room {room}")
+            format!("over {max} bytes: a server or page ignores --max-room in room {room}")
         }
         Error::Damaged { .. } => {
             format!("restore a backup of the relay's data: it is damaged for room {room}")

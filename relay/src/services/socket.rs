@@ -35,8 +35,8 @@ const SILENCE: Duration = Duration::from_secs(6);
 const HELLO_TIMEOUT: Duration = Duration::from_secs(2);
 const TICK: Duration = Duration::from_millis(100);
 const SHARE_EVERY: Duration = Duration::from_secs(1);
-const UNSERVED: &str = "no server judges this room, and performs wait until one does: start your \
-                        server, or let pages judge by starting the relay with --judges all";
+const UNSERVED: &str = "no server runs this room, and performs wait until one does: start your \
+                        server, or let pages run it by starting the relay with --judges all";
 
 /// A service's first message. Without `room` and `prefix`, it serves all that its token covers.
 #[derive(Default, Deserialize)]
@@ -139,7 +139,7 @@ async fn authorize_service(
 ) -> Result<Grant, CloseReason> {
     if relay.options.judges() != Judges::Role {
         let why =
-            "users can judge on this relay: start it with --auth-key, and without --judges all";
+            "users can run rooms on this relay: start it with --auth-key, and without --judges all";
         return Err(CloseReason::Forbidden(why.into()));
     }
     let grant = authorize(relay, token, wanted).await?;

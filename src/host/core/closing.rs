@@ -32,8 +32,8 @@ impl<S: Clone + PartialEq> Host<S> {
         };
         self.phase = Phase::Closing;
         self.leave();
-        let failure = Failure::new("CLOSED", "the node was closed before this was settled");
-        self.client.end(&failure, Failure::new("CLOSED", "the node is closed"));
+        let failure = Failure::new("CLOSED", "Conflux was closed before this was settled");
+        self.client.end(&failure, Failure::new("CLOSED", "this instance is closed"));
         match self.own.filter(|_| patience > 0) {
             Some(own) => {
                 self.handover = Some((Handover::State { since: now, progress: 0 }, now + patience));

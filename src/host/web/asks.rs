@@ -120,13 +120,13 @@ fn read_record(value: &JsValue) -> Result<Record, String> {
     let incarnation = incarnation.and_then(|hex| u64::from_str_radix(&hex, 16).ok());
     let epoch = get(value, "epoch").as_f64();
     let (Some(incarnation), Some(epoch)) = (incarnation, epoch) else {
-        return Err("a node's record has no epoch".into());
+        return Err("a record has no epoch".into());
     };
     let (hard, snapshot) = (bytes(&get(value, "hard")), bytes(&get(value, "snapshot")));
     let log = list(value, "log").unwrap_or_default();
     let log: Vec<_> = log.iter().filter_map(bytes).collect();
     let values = log.iter().map(Vec::as_slice);
     let saved = storage::restore(hard.as_deref(), snapshot.as_deref(), values);
-    let saved = saved.map_err(|error| format!("a node's record cannot be read: {error}"))?;
+    let saved = saved.map_err(|error| format!("a record cannot be read: {error}"))?;
     Ok(Record { incarnation, epoch: epoch as u64, saved })
 }

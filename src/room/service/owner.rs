@@ -262,7 +262,7 @@ impl Owner {
         let max = if visitor.is_service() { usize::MAX } else { self.config.max_guests };
         let is_alike = |it: &&Member| it.visitor.is_for_requests() == visitor.is_for_requests();
         if self.members.len() >= max && self.members.values().filter(is_alike).count() >= max {
-            let reason = CloseReason::Full(format!("this room has {max} guests: see --max-guests"));
+            let reason = CloseReason::Full(format!("this room has {max} users: see --max-guests"));
             return self.send(relay, ToBranch::Close { connection, reason });
         }
         self.connections.insert(guest, connection);

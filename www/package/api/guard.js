@@ -8,7 +8,7 @@ import { fail } from '../common/errors.js'
  * @param {any} cause
  */
 export const crashed = (cause) => {
-  const message = `the core has crashed (${cause?.message ?? cause}), which stopped all nodes in this page or process: reload the page, or restart the process. Stored data is kept, and other nodes continue`
+  const message = `the core has crashed (${cause?.message ?? cause}), which stopped Conflux in this page or process: reload the page, or restart the process. Stored data is kept, and others continue`
   return Object.assign(fail('CRASHED', message), { cause })
 }
 

@@ -36,7 +36,7 @@ export class Replays {
     const { node, options, channel, machine, mayJudge } = this.#context
     const name = node.room ?? options.cluster
     const label = name === undefined ? '' : ` ${JSON.stringify(name)}`
-    const subject = `the ${node.room ? 'room' : 'cluster'}${label} stopped without saving its state`
+    const subject = `the ${node.room ? 'room' : 'app'}${label} stopped without saving its state`
     if (doubt === 'unverified') {
       // All its actions are changes, which have the same result in every build.
       if (machine.hooks.isDocument) return
@@ -48,8 +48,8 @@ export class Replays {
     }
     const message =
       doubt === 'version'
-        ? `${subject}, so actions of version ${from} were replayed with this version's reducer, and \`migrate\` has not seen them: check the data`
-        : `${subject}, and this reducer replays its actions to another state: ${ADVICE}`
+        ? `${subject}, so actions of version ${from} were replayed with this version's code, and \`migrate\` has not seen them: check the data`
+        : `${subject}, and this build replays its actions to another state: ${ADVICE}`
     if (!node.room) return notice(this.#context, 'error', 'REPLAYED', message)
     this.#onCopy = (copy) => this.#resume(doubt, message, copy)
     if (mayJudge) channel?.askForCopy?.()

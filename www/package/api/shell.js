@@ -377,7 +377,7 @@ class Conflux {
     if (!storage?.remove && !tabs)
       throw fail(
         'UNSUPPORTED',
-        "destroy() deletes a node's data from browser storage, which this node does not use",
+        'destroy() deletes data from browser storage, which is not in use here',
       )
     const removed = journals?.destroy()
     if (!tabs)

@@ -90,7 +90,7 @@ export const retire = (context) => {
   context.instance.ends.delete(context.node)
   for (const [cluster, other] of context.handles)
     if (other === context) context.handles.delete(cluster)
-  stop(context, fail('CLOSED', 'the node is closed'), () => status)
+  stop(context, fail('CLOSED', 'this instance is closed'), () => status)
   // Not at once: the core is calling this function and is still in use.
   queueMicrotask(() => {
     core.free()

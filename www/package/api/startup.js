@@ -106,7 +106,7 @@ export const start = (context, options) => {
   if (missing) {
     if (isCopied)
       throw fail('UNSUPPORTED', `the storage \`indexeddb\` needs ${missing}: remove \`storage\``)
-    const message = 'without `clusterSize` the nodes of a cluster outlive their tabs, which needs'
+    const message = 'sharing between tabs needs'
     throw fail('UNSUPPORTED', `${message} ${missing}: set a \`clusterSize\``)
   }
   if (elastic && context.platform.isDenied?.()) return startRefused(context, DENIED)
@@ -155,7 +155,7 @@ const startOnServer = (context) => {
   context.status = NOWHERE
   const only = fail(
     'UNSUPPORTED',
-    'this node is on a server, where it only provides the initial state: the cluster runs in the browser',
+    'a server only has the initial state: sharing between tabs needs a browser',
   )
   stop(context, only, () => NOWHERE)
   context.core.read = () => {}
@@ -218,7 +218,7 @@ const startCore = (context, checked, transport) => {
   if (predecessor) {
     if (!predecessor.closing && !context.background) {
       console.info(
-        `conflux: this page already has a node of \`${checked.cluster}\`, and the new one replaces it`,
+        `conflux: this page has opened \`${checked.cluster}\` again, which closes the first instance`,
       )
     }
     afterBackground(context, () =>

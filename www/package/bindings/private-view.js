@@ -227,11 +227,12 @@ const views = /* @__PURE__ */ globalMap('privateViews')
 /** @type {(caller: string, node: unknown, select: unknown) => PrivateView} */
 export const privateViewOf = (caller, node, select) => {
   const host = hostOf(node)
-  if (!host?.onAdmission) throw badArgument(caller, 'a node or a document', node)
+  if (!host?.onAdmission)
+    throw badArgument(caller, 'the result of createShared() or conflux()', node)
   if (typeof select !== 'function')
     throw badArgument(caller, "a function that selects what the server's `view` reads", select)
   if (host.options.kind !== 'room')
-    throw fail('UNSUPPORTED', `${caller}() needs a room of createServer(), and this is a cluster`)
+    throw fail('UNSUPPORTED', `${caller}() needs a room of createServer()`)
   if (!views.has(host)) views.set(host, new PrivateView(host))
   return /** @type {PrivateView} */ (views.get(host))
 }

@@ -266,7 +266,7 @@ export class Tabs {
           this.#notDestroyed(
             fail(
               'STORAGE_FAILED',
-              `the cluster cannot be deleted from storage (${describeError(error)}). The rest is deleted when a page next opens the cluster`,
+              `the data cannot be deleted from storage (${describeError(error)}). The rest is deleted when a page next opens it`,
             ),
           )
           throw error
@@ -297,7 +297,7 @@ export class Tabs {
     const others = this.#joined(isOver)
     if (relation === 'doubtful') {
       console.warn(
-        `conflux: the cluster \`${this.#cluster}\` was opened by an application that shares no methods with this one: if they are different applications, give each its own \`cluster\``,
+        `conflux: \`${this.#cluster}\` was opened by an application that shares no methods with this one: if they are different applications, give each its own name`,
       )
     }
     if (relation === 'changed') {

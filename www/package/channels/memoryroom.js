@@ -65,7 +65,8 @@ class Room {
   async view(room, claims) {
     const judges = [...this.guests].filter((it) => this.mayJudge(it)).map((it) => it.app())
     const { node, view } = judges.find((it) => it.view) ?? {}
-    if (!view) return { error: fail('UNSUPPORTED', "this room's judge has no option `view`") }
+    if (!view)
+      return { error: fail('UNSUPPORTED', 'the page that runs this room has no option `view`') }
     try {
       await node.read()
     } catch (/** @type {any} */ error) {

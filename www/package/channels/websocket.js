@@ -625,7 +625,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       if (!(socket?.readyState <= 1)) return
       forget()
       socket.close()
-      lose('the node is reconnecting to send saved performs')
+      lose('reconnecting to send saved performs')
       tell('start')
     },
     disconnect() {

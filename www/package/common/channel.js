@@ -160,9 +160,7 @@ export const deferred = (channel) => {
       return isOpen && channel.connected
     },
     get reason() {
-      return isOpen
-        ? channel.reason
-        : 'the node is waiting for its storage, its page or an earlier node'
+      return isOpen ? channel.reason : 'waiting for storage, the page or an earlier instance'
     },
     connect(...given) {
       channel.check?.()
@@ -200,7 +198,7 @@ export const place = (url) =>
  * @param {unknown} why
  */
 export const unreachable = (where, why) =>
-  `${where} cannot be reached (${why}); the node keeps retrying`
+  `${where} cannot be reached (${why}); Conflux keeps retrying`
 
 /**
  * Converts what arrived to bytes. Anything else becomes an empty frame, which the core rejects and

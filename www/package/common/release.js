@@ -21,7 +21,7 @@ const reportPending = (context) => {
   const sentBefore = context.core.sentBefore()
   for (const [ticket, { name, args, isStored }] of [...tickets.performs]) {
     if (isStored) continue
-    const why = `${nameOfCall(name)} was still pending when its background node closed`
+    const why = `${nameOfCall(name)} was still pending when sending in the background ended`
     const error = withApplied(
       ticket < sentBefore
         ? fail('OUTCOME_UNKNOWN', `${why}, and may be lost`)

@@ -170,7 +170,7 @@ const uploaded = (node, { timeout = 30_000 }) =>
 export const sendUnsent = async (conflux, settings) => {
   const { logouts } = jobs()
   if (typeof settings?.open !== 'function')
-    throw badArgument('open', "a function that creates a room's node", settings?.open)
+    throw badArgument('open', 'a function that opens a room', settings?.open)
   const unsent = await listUnsent(conflux, settings)
   const relay = socketUrl(settings.url ?? SERVER_SOCKET)
   for (const { room } of unsent) {
@@ -186,7 +186,7 @@ export const sendUnsent = async (conflux, settings) => {
       await node?.close?.()
       throw fail(
         'INVALID_ARGUMENT',
-        `\`open\` must return a node of the room ${describe(room)} at \`url\`, with the default \`storage\``,
+        `\`open\` must open the room ${describe(room)} at \`url\`, with the default \`storage\``,
       )
     }
     const { user: name } = settings
@@ -199,10 +199,10 @@ export const sendUnsent = async (conflux, settings) => {
 /** @type {typeof api.adoptUnsent} */
 export const adoptUnsent = async (source, from) => {
   if (typeof from !== 'string' && typeof from !== 'function')
-    throw badArgument('from', "a guest's id, or a function that tests an id", from)
+    throw badArgument('from', "a user's id, or a function that tests an id", from)
   const context = contextOf(isShared(source) ? await source.loaded() : source)
   if (context?.options.kind !== 'room')
-    throw badArgument('source', 'a document or a node in a room', source)
+    throw badArgument('source', 'the result of createShared() or conflux() for a room', source)
   // Only the server can say who has logged in, and the connection may still be the guest's.
   context.node.reconnect()
   await undefined

@@ -7,7 +7,7 @@ import { fail } from '../common/errors.js'
 const core = () => {
   throw fail(
     'UNSUPPORTED',
-    'an edge runtime cannot load the WebAssembly module: create this node only in the browser, or pass a compiled module to conflux-wasm/slim',
+    'an edge runtime cannot load the WebAssembly module: call this only in the browser, or pass a compiled module to conflux-wasm/slim',
   )
 }
 

@@ -4,7 +4,7 @@ import { badArgument } from '../common/options.js'
 
 /** @type {typeof import('../types/view.js').watchView} */
 export const watchView = (source, select, callback) => {
-  if (!source) throw badArgument('watchView', 'a node or a document', source)
+  if (!source) throw badArgument('watchView', 'the result of createShared() or conflux()', source)
   const { read, watch } = viewOf(select, 'watchView')
   if (typeof callback !== 'function') throw badArgument('watchView', 'a callback', callback)
   /** @type {any} */

@@ -70,4 +70,4 @@ export const toImageUrl = async (file, blob) => {
 }
 
 export const onlyJudgeRemoves = () =>
-  fail('FORBIDDEN', 'removing a file requires the role `judge`: remove it on your server')
+  fail('FORBIDDEN', 'this token cannot remove a file: remove it on your server')

@@ -41,7 +41,7 @@ const watchStop = (host) => {
     if (isRefused && host.ending.wasDeleted)
       stop.abort(fail('ROOM_DELETED', 'the room was deleted'))
     else if (isRefused || host.ending.isClosing)
-      stop.abort(fail('CLOSED', 'the node has closed or stopped'))
+      stop.abort(fail('CLOSED', 'this instance has closed or stopped'))
   }
   host.node.on('status', check)
   check()
@@ -208,6 +208,6 @@ export const openFiles = (source, options) => {
       throw badArgument('openFiles', `\`${name}\` to be a number of bytes`, bytes)
   if (isShared(source)) return documentFiles(source, (node) => openFiles(node, options))
   const host = hostOf(source)
-  if (!host) throw badArgument('openFiles', 'a node or a document', source)
+  if (!host) throw badArgument('openFiles', 'the result of createShared() or conflux()', source)
   return (host.files ??= new Files(host, { maxFileBytes, maxCacheBytes }))
 }

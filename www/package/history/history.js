@@ -46,7 +46,7 @@ const recorders = new WeakMap()
  */
 const hostFor = (method, node) => {
   const host = hostOf(node)
-  if (!host) throw badArgument(method, 'a node or a document', node)
+  if (!host) throw badArgument(method, 'the result of createShared() or conflux()', node)
   return host
 }
 
@@ -71,7 +71,7 @@ export const openHistory = async (given) => {
   const host = hostFor('openHistory', node)
   const hasRelay = host.options.kind === 'room' && host.channelOptions.name === 'websocket'
   if (!hasRelay && !host.tabs)
-    throw fail('UNSUPPORTED', 'only a room on a relay and a cluster of tabs have a history')
+    throw fail('UNSUPPORTED', 'only a room on a server and tabs have a history')
   await node.ready
   const source = hasRelay
     ? new RoomHistory(
@@ -319,7 +319,7 @@ class History {
     const error = withApplied(
       fail(
         'FORBIDDEN',
-        `\`${name}\` was performed on a history, which is read-only: perform it on the node`,
+        `\`${name}\` was performed on a history, which is read-only: perform it on the live data`,
       ),
     )
     const callback = rest.at(-1)

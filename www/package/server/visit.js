@@ -26,7 +26,7 @@ import { servedDocument } from './served-document.js'
 const CATCH_UP = 5_000
 /** Errors from which a node recovers by itself. After any other, it is replaced. */
 const TRANSIENT = ['RELAY', 'UNAUTHORIZED', 'FORBIDDEN', 'EXPIRED', 'ROOM_ROLLED_BACK', 'REPLAYED']
-const MISMATCH = "this reducer replays the room's actions to another state than they had"
+const MISMATCH = "this build replays the room's actions to another state than they had"
 
 /**
  * Resolves with whether the promise has settled in time.
@@ -115,7 +115,7 @@ export class Visit {
         taint(
           fail(
             'DIVERGED',
-            `${MISMATCH}, and it cannot be copied first (${why}): deploy the earlier reducer, or increase \`version\``,
+            `${MISMATCH}, and it cannot be copied first (${why}): deploy the earlier build, or increase \`version\``,
           ),
         ),
       greeted: (greeting) => this.#mirror?.resume(greeting.room),

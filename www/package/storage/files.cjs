@@ -58,7 +58,7 @@ class Files {
         return await step()
       } catch (error) {
         if (!TRANSIENT.includes(error.code) || (this.#closing && attempt >= TRIES)) throw error
-        if (attempt === TRIES) this.#report('STORAGE_FAILED', `storage in ${this.#folder} cannot be written (${error.message}): the node waits and retries`)
+        if (attempt === TRIES) this.#report('STORAGE_FAILED', `storage in ${this.#folder} cannot be written (${error.message}): Conflux waits and retries`)
         await pause(Math.min(attempt, TRIES))
       }
     }
@@ -94,7 +94,7 @@ class Files {
   /** Waits for the folder, locks it and returns the newest log's bytes, or `undefined` if there is none. */
   async read() {
     await this.#retry(() => fs.mkdir(this.#folder, { recursive: true }))
-    const message = `another node uses the folder ${this.#folder}, so this one waits until it is free: to run both, give each node a folder of its own`
+    const message = `another instance uses the folder ${this.#folder}, so this one waits until it is free: to run both, give each a folder of its own`
     if (!(await this.#lock.acquire(this.#folder, () => this.#report('STORAGE_LOCKED', message)))) return undefined
     this.#number = await this.#claim()
     const newest = Math.max(0, ...(await this.#numbers()).log)
@@ -118,7 +118,7 @@ class Files {
       throw fail('STORAGE_TAKEN', `another process has taken over ${this.#folder}: this one can no longer write to it`)
     }
     if (!existsSync(this.#name(this.#number, 'own'))) {
-      throw fail('STORAGE_LOST', `${this.#folder} was deleted while the node ran: restart the node`)
+      throw fail('STORAGE_LOST', `${this.#folder} was deleted while in use: restart the program`)
     }
   }
 

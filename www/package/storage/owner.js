@@ -123,6 +123,6 @@ export const compare = (mine, theirs) => {
  * @param {App} theirs
  */
 export const explain = (cluster, mine, theirs) =>
-  `the cluster \`${cluster}\` in this browser belongs to another application: its initial state was ${begins(theirs)}, and this application's is ${begins(mine)}. ` +
-  'Its data is unchanged. Give this application a `cluster` of its own; or, if it is the same one with a new kind of state, ' +
+  `\`${cluster}\` in this browser belongs to another application: its initial state was ${begins(theirs)}, and this application's is ${begins(mine)}. ` +
+  'Its data is unchanged. Give this application a name of its own; or, if it is the same one with a new kind of state, ' +
   MIGRATE_OR_START_OVER

@@ -35,7 +35,7 @@ export class Records {
         const place = storage.place ?? 'the data that your storage returned'
         throw fail(
           'STORAGE_CORRUPT',
-          `${place} is damaged: delete it, and the node rejoins with an empty log`,
+          `${place} is damaged: delete it, and the data is fetched again`,
         )
       }
       if (this.#closed) return
@@ -65,7 +65,7 @@ export class Records {
           : 'fix the error'
         const message = own
           ? error.message
-          : `${place ? `storage in ${place}` : 'your storage'} cannot be written (${what}): ${advice} and restart the node`
+          : `${place ? `storage in ${place}` : 'your storage'} cannot be written (${what}): ${advice} and restart`
         this.#core.broken(own ? error.code : 'STORAGE_FAILED', message)
       }
     })

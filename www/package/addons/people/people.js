@@ -102,7 +102,7 @@ export const checkElement = (name, element) => {
 export const sourceOf = (name, options) => {
   const source = options?.of
   if (!('of' in Object(options)) || (source && !isShared(source) && !source.presence))
-    throw badArgument(name, '`of` to be a document of createShared() or a node', source)
+    throw badArgument(name, '`of` to be the result of createShared() or conflux()', source)
   return source
 }
 

@@ -139,7 +139,7 @@ export class ConfluxProvider {
     if (typeof node?.perform !== 'function' || (isShared(target) && !target.presence))
       throw fail(
         'INVALID_ARGUMENT',
-        'ConfluxProvider expects the function `conflux`, a node or the result of createShared() as its first argument',
+        'ConfluxProvider expects the function `conflux`, or the result of createShared() or conflux(), as its first argument',
       )
     this.node = /** @type {AnyNode} */ (nodeOf(target))
     const stopFollowing = followNode(target, (current) => void (this.node = current))

@@ -110,7 +110,8 @@ export const expandShared = (options) => {
     )
   if ('subscribe' in shared)
     throw invalid('`shared` is a copy of a document, and lacks its rules: pass the document itself')
-  if (rest.reduce) throw invalid('a document has its own reducer: remove `reduce` beside `shared`')
+  if (rest.reduce)
+    throw invalid('a document needs no reduce function: remove `reduce` beside `shared`')
   const twice = ['validate', 'migrate'].find(
     (name) => rest[name] && shared[name] && rest[name] !== shared[name],
   )

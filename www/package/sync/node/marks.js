@@ -59,7 +59,7 @@ export const missingRule = (node, rules) => {
   const known = [EFFECT, UNDECLARED, ...namesOf(rules)].map((name) => name && markOf(name))
   const missing = marks.find((mark) => !known.includes(mark))
   if (missing === undefined) return undefined
-  const judge = node.room ? "the room's server or judge" : 'the leading tab or node'
+  const judge = node.room ? 'the server' : 'the leading tab or process'
   const what =
     missing === markOf(VALIDATE)
       ? `\`validate\`, but ${judge} has none`

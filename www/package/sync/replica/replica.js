@@ -162,8 +162,7 @@ export class Replica {
     /** @type {StoreNode<any>} */
     const node = conflux(nodeOptions(model, options, page))
     const host = hostOf(node)
-    if (!host)
-      throw invalid('`conflux` must return a real node: in a test, give it a `memory` channel')
+    if (!host) throw invalid('`conflux` must not be a mock: in a test, give it a `memory` channel')
     this.undo = undo?.(node)
     // The `ready` hook runs only once somebody has read this property.
     node.ready.catch(() => {})
