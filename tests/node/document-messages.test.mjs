@@ -2,6 +2,9 @@
 // `doc`, `dispatch`, nodes, judges or clusters.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import WebSocket from 'ws'
+import { listening } from '../relay/app-server.mjs'
+import { eventually } from '../relay/support.mjs'
 import { concurrently, createShared, entry, openDocuments } from './documents.mjs'
 import { inDevelopment, warnings } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
@@ -140,20 +143,13 @@ it('the errors of another version do not speak of them', async (t) => {
 it('the errors for wrong options and arguments do not speak of them', async (t) => {
   t.mock.method(console, 'error', () => {})
   const { ann, create } = await openDocuments(t, { initial: { title: '' } })
-  const [{ openFiles }, { openHistory }, { watchView }, { adoptUnsent }, { createServer }] =
-    await Promise.all(['files', 'history', 'view', 'background', 'server'].map(entry))
-  const inTabs = (options) =>
-    errorOf(async () => (await createShared({ conflux, ...options }).loaded()).read())
+  const [{ openFiles }, { openHistory }, { watchView }, { adoptUnsent }] = await Promise.all(
+    ['files', 'history', 'view', 'background'].map(entry),
+  )
   assertPlain([
-    ['INVALID_OPTIONS', await inTabs({ name: 'x'.repeat(999) })],
-    ['INVALID_OPTIONS', await inTabs({ name: 'tabs', id: 'a' })],
-    ['UNSUPPORTED', await inTabs({ name: 'tabs', storage: 'memory' })],
-    ['UNSUPPORTED', await inTabs({ name: 'tabs' })],
+    ['UNSUPPORTED', await errorOf(() => createShared({ conflux, name: 'tabs' }).perform('any'))],
     ['INVALID_OPTIONS', await errorOf(() => create({ id: 'a' }).loaded())],
-    [
-      'INVALID_OPTIONS',
-      await errorOf(() => createServer({ shared: {}, reduce() {}, authorize() {} })),
-    ],
+    ['INVALID_OPTIONS', await errorOf(() => listening(t, { shared: {}, methods: undefined }))],
     ['UNSUPPORTED', await errorOf(() => ann.node.destroy())],
     ['UNSUPPORTED', await errorOf(() => openHistory(ann))],
     ['INVALID_ARGUMENT', await errorOf(() => openHistory({}))],
@@ -162,4 +158,45 @@ it('the errors for wrong options and arguments do not speak of them', async (t) 
     ['INVALID_ARGUMENT', await errorOf(() => adoptUnsent(ann))],
     ['INVALID_ARGUMENT', await errorOf(() => adoptUnsent({}, 'ann'))],
   ])
+})
+
+it('the errors that come from a server do not speak of them', async (t) => {
+  warnings(t)
+  const methods = {
+    crash: () => null.x,
+    spin() {
+      for (;;);
+    },
+  }
+  const rules = { initial: { title: '' }, methods }
+  const server = await listening(t, {
+    methods: undefined,
+    reduce: undefined,
+    shared: rules,
+    files: '1MB',
+    methodTimeout: 100,
+    authorize: ({ headers: { cookie } }) => ({ sub: cookie, role: cookie }),
+  })
+  const open = async (cookie) => {
+    const channel = { url: `${server.site}/conflux`, headers: { cookie }, WebSocket }
+    // The page's own prediction must return.
+    const page = createShared({ ...rules, methods: {}, conflux, room: 'r', channel })
+    t.after(page.close)
+    await page.ready()
+    return page
+  }
+  const [writer, reader] = [await open('write'), await open('read')]
+  const files = (await entry('files')).openFiles(writer)
+  const file = await files.add(new Blob(['a']))
+  const pairs = [
+    ['FORBIDDEN', await errorOf(() => reader.perform('crash'))],
+    ['FORBIDDEN', await errorOf(() => files.remove(file))],
+    ['UNKNOWN_METHOD', await errorOf(() => writer.perform('other'))],
+    ['METHOD_FAILED', await errorOf(() => writer.perform('crash'))],
+    ['METHOD_FAILED', await errorOf(() => writer.perform('spin'))],
+  ]
+  const reported = server.errors.map((error) => ['METHOD_FAILED', error])
+  await server.fetch('/api/rooms/r', { method: 'DELETE' })
+  await eventually(() => writer.status().error)
+  assertPlain([...pairs, ...reported, ['ROOM_DELETED', writer.status().error]])
 })
