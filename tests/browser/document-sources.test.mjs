@@ -33,7 +33,7 @@ const RULES = `{
   },
 }`
 
-const setUp = async (t) => {
+const setUp = async (t, options) => {
   const server = await appServer(t, {
     methods: undefined,
     reduce: undefined,
@@ -42,6 +42,7 @@ const setUp = async (t) => {
     files: '1MB',
     authorize: () => ({ sub: 'ann', name: 'Annabel', role: 'write', claims: { history: true } }),
     view: ({ title }) => title.toUpperCase(),
+    ...options,
   })
   let engine = Promise.resolve()
   const httpServer = express()
@@ -132,6 +133,7 @@ it('the devtools name the user, and each change by its method or paths', async (
     document.body.append(devtools(board))
   })
   await until(async () => `${await textOfPanel(page, '.state')}` === 'not open')
+  assert.equal((await textOfPanel(page, '.data li'))[0], 'title "New"')
   release()
   await page.evaluate(async () => {
     await board.ready()
@@ -145,7 +147,7 @@ it('the devtools name the user, and each change by its method or paths', async (
   assert.deepEqual(await textOfPanel(page, '.who b'), ['Annabel'])
   await page.evaluate(() => {
     const { shadowRoot } = document.querySelector('conflux-devtools')
-    for (const row of shadowRoot.querySelectorAll('details')) row.open = true
+    for (const row of shadowRoot.querySelectorAll('.log details')) row.open = true
   })
   await until(async () => (await textOfPanel(page, 'pre')).length >= 3)
   assert.equal(
@@ -153,6 +155,24 @@ it('the devtools name the user, and each change by its method or paths', async (
     'cards[0].text: "" → "Hello"\ntitle: "New" → "Plan"\n',
   )
   assert.doesNotMatch(`${await textOfPanel(page, 'section')}`, /\bdoc\b|@@conflux/)
+})
+
+it('the devtools say why the user has no access, or the engine cannot load', async (t) => {
+  const { visit } = await setUp(t, { authorize: () => null })
+  const errorsWith = async (prepare) => {
+    const page = await visit()
+    await prepare?.(page)
+    await page.evaluate(async () => {
+      addEventListener('error', (event) => event.preventDefault())
+      const { devtools } = await import('/conflux-wasm/devtools.js')
+      document.body.append(devtools(globalThis.createShared({ room: 'r' })))
+    })
+    await until(async () => (await textOfPanel(page, '.errors li')).length > 0)
+    return `${await textOfPanel(page, '.errors li')}`
+  }
+  const withoutEngine = (page) => page.route('**/sharedengine.js', (route) => route.abort())
+  assert.match(await errorsWith(withoutEngine), /^CANNOT_LOAD /)
+  assert.match(await errorsWith(), /^No access The user must log in/)
 })
 
 it('offline performs and edits of their items survive a reload, and a rejection is reported', async (t) => {

@@ -124,8 +124,8 @@ it("files, history, journals and bindings reach a node's inside only through its
   assert.deepEqual(
     users.sort(),
     [
+      'addons/devtools/start-over.js',
       'addons/effects.js',
-      'addons/start-over.js',
       'addons/yjs/compaction.js',
       // These two only give a stand-in for a node a host.
       'addons/yjs/document-node.js',

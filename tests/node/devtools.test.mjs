@@ -6,6 +6,7 @@ import { after, before, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { Window } from 'happy-dom'
 import { modulesDir } from '../modules.mjs'
+import { openDocuments } from './documents.mjs'
 import { closeAll, cluster, imported as conflux, leaderOf, packageDir, until } from './support.mjs'
 
 const window = new Window()
@@ -15,6 +16,7 @@ const module = (name, folder = packageDir) =>
   import(pathToFileURL(path.join(folder, `${name}.js`)).href)
 const { changes, devtools } = await module('devtools')
 const { Delay } = await module('delay', modulesDir)
+const frame = () => new Promise((resolve) => setImmediate(() => setImmediate(resolve)))
 
 it('changes() names what differs between two states', () => {
   const same = { deep: 1 }
@@ -45,7 +47,6 @@ describe('devtools', () => {
     document.body.append(panel)
   })
   after(() => closeAll(nodes))
-  const frame = () => new Promise((resolve) => setImmediate(() => setImmediate(resolve)))
   const text = (selector) =>
     [...panel.shadowRoot.querySelectorAll(selector)].map((element) => element.textContent)
 
@@ -110,6 +111,98 @@ describe('devtools', () => {
       [false, true, true],
     )
     for (const panel of [other, current]) panel.remove()
+  })
+})
+
+describe('devtools of a document', () => {
+  const show = (t, source, options) => {
+    const panel = document.body.appendChild(devtools(source, options))
+    t.after(() => panel.remove())
+    const all = (selector) => [...panel.shadowRoot.querySelectorAll(selector)]
+    const text = async (selector) => {
+      await frame()
+      return all(selector).map((it) => it.textContent)
+    }
+    return { panel, all, text }
+  }
+
+  it("shows the app's data, pending changes and users first, as text", async (t) => {
+    const { ann, bob } = await openDocuments(t, {
+      initial: { title: '', cards: [], due: new Date(0) },
+      merge: { title: { kind: 'text' }, due: { kind: 'date' } },
+      methods: { rename: (title) => ({ title }) },
+    })
+    const { all, text } = show(t, ann)
+    bob.presence.set({ name: '<img>' })
+    await new Promise((resolve) => ann.node.on('presence', resolve))
+    assert.deepEqual(await text('.who b'), [ann.status().user, '<img>'])
+    ann.node.simulate({ isolated: true })
+    ann.set('cards', [{ id: 'a' }])
+    const renaming = ann.perform('rename', ['<img>'])
+    assert.deepEqual(await text('h3'), [
+      ...['Errors', 'Data', 'Pending changes', 'Users'],
+      ...['Simulate', 'Saved changes'],
+    ])
+    assert.equal(all('.errors')[0].hidden, true)
+    assert.deepEqual(await text('.data div, .data summary'), [
+      'title "<img>"',
+      'cards (1) [{"id":"a"}]',
+      '0 {"id":"a"}',
+      'due "1970-01-01T00:00:00.000Z"',
+    ])
+    assert.deepEqual(await text('.pending li'), ['set cards', 'rename "<img>"'])
+    assert.deepEqual(all('img'), [])
+    ann.node.simulate({ isolated: false })
+    await renaming
+    assert.deepEqual(await text('.state, .pending li'), ['connected'])
+    assert.doesNotMatch(`${await text('section')}`, /node|judge|member|leader|dispatch|\bdoc\b/i)
+  })
+
+  it('shows rejections, also those that the app catches', async (t) => {
+    const { open } = await openDocuments(t, { methods: { fail: () => new Error('<b>no') } })
+    const page = await open({ onRejected: undefined })
+    const { text } = show(t, page)
+    t.mock.method(console, 'error', () => {})
+    await page.perform('fail').catch(() => {})
+    assert.deepEqual(await text('.errors li'), ['METHOD_FAILED <b>no'])
+    page.set('size', NaN)
+    await page.settled()
+    assert.deepEqual(await text('.errors b'), ['NOT_JSON', 'METHOD_FAILED'])
+  })
+
+  it('shows the data, the edits and the error of a document that cannot open', async (t) => {
+    t.mock.method(console, 'error', () => {})
+    const { create } = await openDocuments(t, { initial: { title: 'New' } })
+    const page = create({ mrege: {} })
+    page.set('title', 'Mine')
+    const { text } = show(t, page)
+    await assert.rejects(page.loaded())
+    assert.match(`${await text('.errors li')}`, /^INVALID_OPTIONS .* did you mean `merge`/)
+    assert.deepEqual(await text('.state, .data li, .pending li'), [
+      'not open',
+      'title "Mine"',
+      '1 waiting title',
+    ])
+  })
+
+  it('draws only a part of a large document, and nothing while it is closed', async (t) => {
+    const { ann } = await openDocuments(t)
+    const rows = Object.fromEntries(Array.from({ length: 5000 }, (_, i) => [`r${i}`, { i }]))
+    ann.set({ rows, text: 'x'.repeat(200_000) })
+    const { panel, all, text } = show(t, ann, { open: false })
+    await ann.settled()
+    assert.deepEqual(await text('.data li'), [])
+    panel.hidden = false
+    assert.ok(`${await text('section')}`.length < 1500)
+    const [details] = all('.data details')
+    details.open = true
+    details.ontoggle()
+    all('.data button')[0].onclick()
+    ann.update(({ rows }) => void (rows.r39.i = -1))
+    assert.deepEqual((await text('.data ul ul summary')).slice(38), [
+      'r38 {"i":38}',
+      'r39 {"i":-1}',
+    ])
   })
 })
 

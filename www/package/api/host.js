@@ -81,6 +81,11 @@ export class NodeHost {
     return this.#context.tickets.performs.size
   }
 
+  /** The method and arguments of each, oldest first. */
+  get performs() {
+    return this.#context.tickets.performs.values()
+  }
+
   /** Those performs, and the uploads. */
   get pendingCount() {
     return this.#context.tickets.performs.size + (this.uploads?.size ?? 0)

@@ -11,6 +11,7 @@
  *   reject(error: ConfluxError, change: {}): void,
  *   listeners: { isEditing: boolean },
  *   headStart?: object,
+ *   connection?: { rejections: Error[] },
  * }} document The document, which all its handles share.
  * @property {{ state: object, status: SharedStatus }} first What a server renders.
  * @property {{ view?: unknown }} [rendered] The first view of `withFirstView`.

@@ -15,9 +15,10 @@ export interface DevtoolsOptions {
 }
 
 /**
- * Creates a debugging panel: `document.body.append(devtools(node))`. It shows the members, pending
- * performs, and each action with the state before and after it, and can simulate a slow or lost
- * connection. Directly in the body it is an overlay; in any other element it is a normal block.
+ * Creates a debugging panel: `document.body.append(devtools(board))`. For a document, it shows the
+ * errors, data, pending changes and users. For a node, it shows the members and the number of pending
+ * performs. It lists each saved change with its effect, and can simulate a slow or lost connection.
+ * Directly in the body it is an overlay; in any other element it is a normal block.
  * In a development build, its button "Start over" deletes the shared state. Browsers only.
  */
 export declare function devtools<State, M extends Methods>(

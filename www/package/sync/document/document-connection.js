@@ -72,6 +72,7 @@ const nodeOptionsOf = (given, headStart) => {
 
 /** After this many ms, the app has probably forgotten to end a held gesture. */
 const LONG_HOLD = 30_000
+const MAX_REJECTIONS = 5
 
 /**
  * The values that identify the user, but are not part of the document's key in create-shared.js:
@@ -132,6 +133,8 @@ export class DocumentConnection {
   /** @type {SharedStatus['error']} */ #error = null
   /** @type {SharedStatus['error']} It ends when somebody else migrates the room. */
   #migrationError = null
+  /** @type {Error[]} The latest ones, newest first, for the devtools. */
+  rejections = []
   #isOutdated = false
   /** The node has dropped a user's data, so it may lack a state although it has had one. */
   #wasEmptied = false
@@ -266,6 +269,7 @@ export class DocumentConnection {
     host.onAdmission(notify)
     host.onEmpty((keepsWork) => {
       this.#wasEmptied = true
+      this.rejections = []
       if (!keepsWork && !replica.closed) document.forgetUser()
     })
     replica.undo?.subscribe(notify)
@@ -337,6 +341,7 @@ export class DocumentConnection {
       if (isSameSeries && last?.call.method === method && last.error === error)
         last.call.isReplaced = true
       this.#lastFailure = { call, latest, error }
+      if (!call.isStored) this.#noteRejection(error)
       call.reject(error)
     })
     this.refresh()
@@ -609,11 +614,17 @@ export class DocumentConnection {
     return item !== undefined && isContainer(value) && Object.keys(value).length > 0
   }
 
+  /** @param {Error} error */
+  #noteRejection(error) {
+    this.rejections = [...new Set([error, ...this.rejections])].slice(0, MAX_REJECTIONS)
+  }
+
   /**
    * Keeps what a rejection hands back, if anything.
    * @type {(error: any, change: RejectedChange) => void}
    */
   keep(error, { dropped, unconfirmed, method, args }) {
+    this.#noteRejection(error)
     const edits = unconfirmed ? { unconfirmed } : dropped?.length && { dropped }
     const work = method ? { method, args } : edits
     if (work) this.host.handedBack.add(withApplied(error), work)

@@ -1,9 +1,9 @@
 // Deletes a cluster of tabs or a room during development, and reloads the pages that show it.
-import { requestToken } from '../common/address.js'
-import { contextOf } from '../common/host-of.js'
-import { httpUrl } from '../common/relay-http.js'
+import { requestToken } from '../../common/address.js'
+import { contextOf } from '../../common/host-of.js'
+import { httpUrl } from '../../common/relay-http.js'
 
-/** @import { AnyNode, Context } from '../api/context.js' */
+/** @import { AnyNode, Context } from '../../api/context.js' */
 
 /** @param {AnyNode} node */
 const channelOf = (node) =>
