@@ -266,6 +266,24 @@ describe('a socket.io server', () => {
     await close()
   })
 
+  it("checks the origin before the app's own `allowRequest`", async (t) => {
+    t.mock.method(console, 'warn', () => {})
+    const server = http.createServer()
+    const allowRequest = ({ headers }, answer) => answer(null, headers.cookie === 'user=ann')
+    const cors = { origin: 'https://good.example' }
+    t.after(enhanceServerForSocketIOChannel(server, { cors, allowRequest }))
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const status = async (headers) => {
+      const url = `http://127.0.0.1:${server.address().port}/socket.io/?EIO=4&transport=polling`
+      const [response] = await once(http.get(url, { headers }), 'response')
+      return response.resume().statusCode
+    }
+    assert.equal(await status({ origin: cors.origin, cookie: 'user=ann' }), 200)
+    assert.equal(await status({ cookie: 'user=ann' }), 200)
+    assert.equal(await status({ origin: cors.origin }), 403)
+    assert.equal(await status({ origin: 'https://other.example', cookie: 'user=ann' }), 403)
+  })
+
   it('ends the connection of a receiver that reads nothing, and keeps no more for it than eight mebibytes', async () => {
     const port = await freePort()
     const stop = await startSocketIo(port)

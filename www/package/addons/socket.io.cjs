@@ -44,15 +44,18 @@ const enhanceServerForSocketIOChannel = (server, options = {}) => {
     throw Object.assign(new Error(message), { code: 'MISSING_PEER' })
   }
   const refused = new Set()
-  const allowRequest = ({ headers }, answer) => {
+  // The app's own check comes second: a browser also sends its user's cookies from another site's page.
+  const allowRequest = (request, answer) => {
+    const { headers } = request
     const isGood = isAllowed(headers, options.cors?.origin)
     if (!isGood && !refused.has(headers.origin) && refused.size < 100) {
       refused.add(headers.origin)
       console.warn(`conflux: a page from ${headers.origin} was refused: to allow it, call enhanceServerForSocketIOChannel with the options { cors: { origin: '${headers.origin}' } }`)
     }
-    answer(isGood ? null : 'this origin is not allowed', isGood)
+    if (isGood && options.allowRequest) options.allowRequest(request, answer)
+    else answer(isGood ? null : 'this origin is not allowed', isGood)
   }
-  const io = new Server({ ...HEARTBEAT, maxHttpBufferSize: MAX_FRAME + 1024, serveClient: false, allowRequest, ...options })
+  const io = new Server({ ...HEARTBEAT, maxHttpBufferSize: MAX_FRAME + 1024, serveClient: false, ...options, allowRequest })
   attachShared(io, server)
   io.on('connection', (socket) => {
     let waiting = 0
