@@ -181,9 +181,10 @@ export interface SharedOptions<State, M extends Methods = Methods>
   channel?: Partial<NodeOptions<any>['channel']>
   /**
    * Called when a change or a perform was rolled back. With it, the promise of `perform` needs no
-   * `catch`. The default logs a warning for a change. If several calls share a connection, the latest
-   * one that is still open gets the error. Also gets `NOT_SHOWN` if an attached store does not take
-   * a value.
+   * `catch`. Without it, a change's error is reported as an uncaught error in a page, and logged as
+   * a warning elsewhere. `TEXT_CONFLICT` is always a warning. If several calls share a connection,
+   * the latest one that is still open gets the error. Also gets `NOT_SHOWN` if an attached store
+   * does not take a value.
    */
   onRejected?(error: ConfluxError, change: RejectedChange): void
   /**
@@ -269,7 +270,9 @@ export interface DocumentSource<State, M extends Methods = any> {
   getState(): State
   /**
    * Runs a method, like a node's `perform`, but optimistic by default in a page. It keeps its order
-   * with `set`, waits for the engine, and is not an undo step.
+   * with `set`, except that it overtakes the edits of a gesture with `hold`. It waits for the engine,
+   * and is not an undo step. It resolves with Conflux's record of the change, not with what the
+   * method has returned.
    */
   perform: Node<State, Performed<M>>['perform']
   /** Calls back when the state, `status()` or `node` has changed. Returns a function that stops that. */
