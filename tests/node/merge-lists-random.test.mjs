@@ -71,12 +71,8 @@ const table = (isWhole) => (random) => {
       (list) =>
         (list[row][column] += 10),
   )
-  const isOverwritten = isWhole && cells[0][0] === cells[1][0]
-  return {
-    list,
-    recipes,
-    expected: isOverwritten ? produce(list, (d) => void recipes[1](d)) : undefined,
-  }
+  const isConflict = isWhole && cells[0][0] === cells[1][0]
+  return { list, recipes, ...(isConflict && { expected: 'a report', mayReport: true }) }
 }
 
 const stroke = (random) => {

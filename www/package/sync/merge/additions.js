@@ -1,7 +1,7 @@
 // Keeps one user's addition from replacing another's. Two users may create the same item, or append
 // to the same list of numbers. The first one's values then stay, the second gets theirs back, and
 // counters add up.
-import { isWhole, kindOf } from '../data/scope.js'
+import { isEqual, isWhole, kindOf } from '../data/scope.js'
 import { isContainer, isPlain, map } from '../data/values.js'
 import { Cell } from './cell.js'
 import { isPosition } from './conflicts.js'
@@ -21,14 +21,17 @@ import { countEdit, existingItem, isMergeable } from './operations.js'
 const hasWholeRule = ({ scope }) => scope.rule === false || kindOf(scope) === 'whole'
 
 /**
- * Guards a `set` that changes the length of a list which merges as one value, unless the app has
- * chosen that.
+ * Guards a `set` of a list which merges as one value, unless the app has chosen that. The last writer
+ * still wins if they keep the length and change at least half of the items, as in a point. Any other
+ * edit is about single items, and would revert what others have done to the rest.
  * @type {(edit: SetEdit, seen: Cell) => SetEdit}
  */
-export const withLengthGuard = (edit, seen) => {
-  const isResized =
-    Array.isArray(edit.value) && seen.isList && edit.value.length !== seen.value.length
-  return isResized && !hasWholeRule(seen) ? { ...edit, expects: seen.fingerprint } : edit
+export const withListGuard = (edit, seen) => {
+  const { value } = edit
+  if (!Array.isArray(value) || !seen.isList || hasWholeRule(seen)) return edit
+  const changed = value.filter((item, i) => !isEqual(item, seen.value[i]))
+  const isRewritten = value.length === seen.value.length && 2 * changed.length >= value.length
+  return isRewritten ? edit : { ...edit, expects: seen.fingerprint }
 }
 
 /**

@@ -1,11 +1,12 @@
 // Decides what the judge reports of an edit. A removal wins over an edit. But if the item had no
 // id, the page has inferred which item is which, and the "edit" may have been a new item, or the
 // "removal" a move. The judge lists such an edit in the change:
-// - under `dropped`, which rejects, if the list's rule has a kind;
-// - under `missed` otherwise, because apps without such a rule rely on getting no rejection.
+// - under `dropped`, which rejects, in a document, or if the list's rule has a kind;
+// - under `missed` otherwise, because stores without such a rule rely on getting no rejection.
 //
 // In a document, typing and additions inside any removed item are `dropped` too, so that their
-// author gets them back (authored-values.js).
+// author gets them back (authored-values.js). So is a move out of a removed list into one that still
+// exists, because its author sees the item vanish from a list that nobody has touched.
 //
 // A page adds two hints to its edits, which the reducer and earlier releases ignore:
 // - `isInferred`: an item on the path has moved and has no id, which its key no longer shows after
@@ -122,12 +123,14 @@ const listOfInferredItem = (edit, draft) => {
  * @type {(edit: Edit, draft: Draft, isDocument?: boolean) => 'dropped' | 'missed' | undefined}
  */
 const reportOfMiss = (edit, draft, isDocument) => {
-  if (isDocument && addsContent(edit)) return 'dropped'
+  const leavesRemovedList =
+    edit.op === 'move' && !draft.find(edit.path.slice(0, -1))?.isList && draft.find(edit.to)?.isList
+  if (isDocument && (addsContent(edit) || leavesRemovedList)) return 'dropped'
   if (edit.op === 'set' && edit.value === undefined) return undefined
   if (edit.op === 'order' && !edit.isInferred) return undefined
   if ((edit.op === 'set' && edit.seen) || (edit.op === 'move' && 'value' in edit)) return 'dropped'
   const list = listOfInferredItem(edit, draft)
-  return list && (kindOf(list.scope) ? 'dropped' : 'missed')
+  return list && (isDocument || kindOf(list.scope) ? 'dropped' : 'missed')
 }
 
 /**

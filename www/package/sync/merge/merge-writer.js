@@ -6,7 +6,7 @@ import { withDefaults } from '../data/defaults.js'
 import { readParts } from '../data/parts.js'
 import { enter, enterItem, isEqual, kindOf, toShared } from '../data/scope.js'
 import { META, getIn, isContainer, isSameKind, isSameList, own, pick } from '../data/values.js'
-import { withLengthGuard } from './additions.js'
+import { withListGuard } from './additions.js'
 import { compareParts } from './compare.js'
 import { needsInferredHint } from './conflicts.js'
 import { Draft } from './draft.js'
@@ -452,7 +452,7 @@ export class MergeWriter {
     const isBlind = this.#model.defaults && freshness === 'early'
     const safe = isBlind
       ? { ...edit, expects: fingerprint(cell.value) }
-      : guarded(withLengthGuard(edit, cell), cell.value, freshness)
+      : guarded(withListGuard(edit, cell), cell.value, freshness)
     const [form, settle] = this.#longValues.prepare(safe, cell, isConnected)
     return [mayBeLate ? withNote(form, cell) : form, settle]
   }

@@ -3,7 +3,7 @@
 import { chainRuns } from '../../addons/text/field-versions.js'
 import { mergeText, runsBetween } from '../../addons/text/merge-text.js'
 import { META } from '../data/values.js'
-import { fitAddition, withLengthGuard } from './additions.js'
+import { fitAddition, withListGuard } from './additions.js'
 import { compareParts } from './compare.js'
 import { describe } from './conflicts.js'
 import { Draft } from './draft.js'
@@ -37,7 +37,7 @@ const rebase = (edit, seen, current, texts) => {
   if (!cell) return edit
   if (isCounting(edit, cell)) return countEdit(edit.path, cell.value, edit.value)
   const now = current.find(edit.path)
-  if (!setsText(edit, cell)) return sparingUnseen(withLengthGuard(edit, cell), now, new Set())
+  if (!setsText(edit, cell)) return sparingUnseen(withListGuard(edit, cell), now, new Set())
   const text = now?.value
   // Two users who correct the same typo want one correction.
   if (typeof text !== 'string' || text === edit.value) return edit
