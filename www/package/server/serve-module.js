@@ -58,8 +58,11 @@ export const serveModule = async (conflux, module, { port, host, isDev }) => {
         console.error(error)
         refuse(response, error.status ?? 500, "the route has failed: see the server's log")
       }
-      if (routes) await Promise.try(routes, request, response, finish).catch(finish)
-      else finish(undefined)
+      try {
+        await (routes ? routes(request, response, finish) : finish(undefined))
+      } catch (error) {
+        finish(error)
+      }
     })
     const { gateway } = server
     attach(listener, {
