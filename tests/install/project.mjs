@@ -21,9 +21,10 @@ export const npm = (args, options) =>
 /**
  * Starts a script that serves the app, and calls `use` with its address. Ends it as Ctrl-C does.
  */
-export const serving = async (script, options, use) => {
+export const serving = async (script, { manager = 'npm', ...options }, use) => {
   const port = await freePort()
-  const child = spawn('npm', ['run', script, '--', '--port', port], {
+  const separator = manager === 'npm' ? ['--'] : []
+  const child = spawn(manager, ['run', script, ...separator, '--port', port], {
     ...options,
     env: { ...(options.env ?? process.env), PORT: port },
     detached: true,
@@ -36,7 +37,7 @@ export const serving = async (script, options, use) => {
       const found = /http:\/\/[\w.]+:\d+\//.exec(stripVTControlCharacters((output += chunk)))
       if (found) resolve(found[0])
     })
-    closed.then(() => reject(new Error(`npm run ${script} ended: ${output}`)))
+    closed.then(() => reject(new Error(`${manager} run ${script} ended: ${output}`)))
   })
   try {
     await use(address, child)
@@ -118,25 +119,94 @@ export const showsFirstView = async (browser, address) => {
   for (const context of [author, witness, visitor]) await context.close()
 }
 
-/** The message with which a page rejects what this function does. */
-const alertOf = async (page, act) => {
-  const shown = new Promise((resolve) =>
-    page.once('dialog', (dialog) => dialog.dismiss().then(() => resolve(dialog.message()))),
-  )
-  await act()
-  return shown
+/** Waits until a page shows this message. */
+const shows = (page, message) => page.getByRole('alert').getByText(message).waitFor()
+
+/** In every template: a refused to-do is not lost, and a to-do is added once. */
+export const keepsRefusedText = async (browser, address) => {
+  const context = await browser.newContext()
+  const page = await openPage(context, address)
+  const field = page.locator('form input')
+  await field.fill('rice')
+  await page.dblclick('form button')
+  await field.fill('oats')
+  for (let i = 0; i < 2; i++) await field.press('Enter')
+  await page.waitForSelector('main li:has-text("oats")')
+  const messages = await page.getByRole('alert').textContent()
+  assert.deepEqual([await page.locator('main li').count(), messages], [2, ''])
+
+  await addTodo(page, 'rice')
+  await shows(page, '"rice" is already on the list.')
+  assert.equal(await field.inputValue(), 'rice')
+
+  // The user types on before the refusal arrives.
+  await field.evaluate((input) => {
+    input.form.requestSubmit()
+    input.value = 'salt'
+  })
+  await shows(page, 'Not added: rice')
+  assert.equal(await field.inputValue(), 'salt')
+  await field.press('Enter')
+  await page.waitForSelector('main li:has-text("salt")')
+  assert.equal(await page.getByRole('alert').textContent(), 'Not added: rice×')
+  await page.getByRole('button', { name: 'Dismiss' }).click()
+  assert.equal(await page.getByRole('alert').textContent(), '')
+  for (const text of ['rice', 'oats', 'salt']) await page.click(`[aria-label="Remove ${text}"]`)
+  await page.waitForSelector('main li', { state: 'detached' })
+  await context.close()
+}
+
+/** In the template with a document: two tabs see each other, type in one text, and undo. */
+export const looksCollaborative = async (browser, address) => {
+  const context = await browser.newContext()
+  const pages = [await openPage(context, address), await openPage(context, address)]
+  const [one, two] = pages
+  const haveNotes = async (text) => {
+    for (const page of pages)
+      await page.waitForFunction((it) => document.querySelector('textarea').value === it, text)
+  }
+  const button = (name) => one.getByRole('button', { name })
+  for (const page of pages) await page.locator('[part~=avatar]').nth(1).waitFor()
+  await one.hover('form')
+  await two.waitForSelector('[part~=arrow]')
+  assert.ok((await button('Undo').isDisabled()) && (await button('Redo').isDisabled()))
+
+  await two.getByLabel('Notes').pressSequentially('on Monday')
+  await haveNotes('on Monday')
+  await one.getByLabel('Notes').press('Home')
+  await one.keyboard.insertText('Shop ')
+  await haveNotes('Shop on Monday')
+  // The other user's caret is still at the end.
+  await two.keyboard.insertText('!')
+  await haveNotes('Shop on Monday!')
+  await button('Undo').click()
+  await haveNotes('on Monday!')
+  await button('Redo').click()
+  await haveNotes('Shop on Monday!')
+
+  await addTodo(two, 'figs')
+  await one.click('[aria-label="Remove figs"]')
+  await two.waitForSelector('main li', { state: 'detached' })
+  await button('Undo').click()
+  await two.click('[aria-label="Remove figs"]')
+  await one.waitForSelector('main li', { state: 'detached' })
+  await context.close()
 }
 
 /**
- * In the template with a document, under `npm run dev`: the method rejects a duplicate, and an edited
- * method applies to the same list.
+ * In the template with a document, under `npm run dev`: the method rejects a duplicate, the schema
+ * names the field that it refuses, and an edited method applies to the same list.
  */
 export const followsRules = async (browser, address, cwd) => {
   const context = await browser.newContext()
   const [one, two] = [await openPage(context, address), await openPage(context, address)]
   await addTodo(one, 'milk')
   await two.waitForSelector('main li:has-text("milk")')
-  assert.equal(await alertOf(two, () => addTodo(two, 'milk')), '"milk" is already on the list.')
+  await addTodo(two, 'milk')
+  await shows(two, '"milk" is already on the list.')
+  await addTodo(two, 'x'.repeat(201))
+  await shows(two, 'todos.1.text: That is too long.')
+  assert.equal(await two.inputValue('form input'), 'x'.repeat(201))
 
   // Vite reloads a page without a framework, and replaces the modules of the others.
   const pages = [one, two]
@@ -165,9 +235,10 @@ export const hasTwoUsers = async (browser, address, cwd) => {
   const ann = await openPage(context, `${address}?conflux-user=ann`)
   const bob = await openPage(context, `${address}?conflux-user=bob`)
   await addTodo(ann, 'milk')
-  const remove = () => bob.click('[aria-label="Remove milk"]')
-  assert.equal(await alertOf(bob, remove), 'Only ann can remove this.')
-  assert.equal(await alertOf(bob, () => addTodo(bob, ' ')), 'Write something.')
+  await bob.click('[aria-label="Remove milk"]')
+  await shows(bob, 'Only ann can remove this.')
+  await addTodo(bob, ' ')
+  await shows(bob, 'Write something.')
 
   const file = path.join(cwd, 'src/methods.ts')
   const code = await readFile(file, 'utf8')
@@ -178,8 +249,8 @@ export const hasTwoUsers = async (browser, address, cwd) => {
   // Without the query, a window stays its user.
   await bob.goto(address)
   await addTodo(bob, 'tea')
-  const removeTea = () => ann.click('[aria-label="Remove TEA"]')
-  assert.equal(await alertOf(ann, removeTea), 'Only bob can remove this.')
+  await ann.click('[aria-label="Remove TEA"]')
+  await shows(ann, 'Only bob can remove this.')
   await bob.waitForSelector('main li:has-text("milk")')
   await context.close()
 }

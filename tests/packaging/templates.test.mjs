@@ -14,6 +14,8 @@ import {
   admitsNobody,
   followsRules,
   hasTwoUsers,
+  keepsRefusedText,
+  looksCollaborative,
   npm,
   serving,
   sharesTodos,
@@ -38,7 +40,10 @@ for (const framework of FRAMEWORKS) {
   it(`${framework} with a reducer has correct types, and shares its list between tabs`, async () => {
     const options = create(framework, 'tabs', '--reducer')
     await npm(['run', 'check'], options)
-    await serving('dev', options, (address) => sharesTodos(browser, address, 'tabs'))
+    await serving('dev', options, async (address) => {
+      await sharesTodos(browser, address, 'tabs')
+      await keepsRefusedText(browser, address)
+    })
   })
 
   it(`${framework} with a document has correct types, and shares its list between tabs`, async () => {
@@ -46,6 +51,8 @@ for (const framework of FRAMEWORKS) {
     await npm(['run', 'check'], options)
     await serving('dev', options, async (address) => {
       await sharesTodos(browser, address, 'tabs')
+      await keepsRefusedText(browser, address)
+      await looksCollaborative(browser, address)
       await followsRules(browser, address, options.cwd)
     })
   })
@@ -93,5 +100,9 @@ it('the template with a document for devices passes its test, and works in produ
     await sharesTodos(browser, address, 'devices')
     await showsFirstView(browser, address)
   })
-  await serving('dev', options, (address) => followsRules(browser, address, options.cwd))
+  await serving('dev', options, async (address) => {
+    await keepsRefusedText(browser, address)
+    await looksCollaborative(browser, address)
+    await followsRules(browser, address, options.cwd)
+  })
 })

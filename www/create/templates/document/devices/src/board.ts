@@ -1,5 +1,6 @@
 import { devtools } from 'conflux-wasm/devtools'
 import { createShared } from 'conflux-wasm/shared'
+import { showError } from './feedback'
 import { showNoLogin } from './no-login'
 import { rules } from './rules'
 
@@ -9,7 +10,7 @@ export const board = createShared({
   // A new visitor sees the stored list as early as possible, while Conflux is still loading.
   firstView: true,
   ...rules,
-  onRejected: (error) => alert(error.message),
+  onRejected: showError,
 })
 
 // A method's result appears only once Conflux has loaded, so the page says that it is on its way.

@@ -6,7 +6,9 @@ import { rules } from './rules'
 // name in ?conflux-user=ann, and only `npm run dev` passes it. Unsent edits belong to that id, so
 // keep a guest's in a cookie with a long `maxAge`.
 const authorize: Authorize = (req, room, devUser) => {
-  if (devUser) return { sub: devUser, role: 'write' }
+  // Avatars and cursors show `name`. Without one, each tab gets a name such as "Calm Otter".
+  const name = devUser === 'guest' ? undefined : devUser
+  if (devUser) return { sub: devUser, name, role: 'write' }
   console.warn('A visitor was refused, because this app has no login yet: see src/server.ts')
   return null
 }

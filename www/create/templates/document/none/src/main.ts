@@ -1,18 +1,33 @@
+import { avatars, cursors } from 'conflux-wasm/shared'
+import { bindText } from 'conflux-wasm/text'
 import { board } from './board'
+import { submitText } from './feedback'
 import { type Todo, newId } from './rules'
 
-const form = document.createElement('form')
-const input = form.appendChild(document.createElement('input'))
-Object.assign(input, { ariaLabel: 'New to-do', placeholder: 'What needs doing?', required: true })
-form.appendChild(document.createElement('button')).append('Add')
-const list = document.createElement('ul')
-document.getElementById('app')?.append(form, list)
+const app = document.querySelector('main')!
+app.innerHTML = `
+  <header>
+    <div id="avatars"></div>
+    <button id="undo">Undo</button>
+    <button id="redo">Redo</button>
+  </header>
+  <form>
+    <input aria-label="New to-do" placeholder="What needs doing?" />
+    <button>Add</button>
+  </form>
+  <ul></ul>
+  <textarea aria-label="Notes" placeholder="Shared notes"></textarea>`
+const undo = app.querySelector<HTMLButtonElement>('#undo')!
+const redo = app.querySelector<HTMLButtonElement>('#redo')!
+const form = app.querySelector('form')!
+const list = app.querySelector('ul')!
 
-form.onsubmit = (event) => {
-  event.preventDefault()
-  board.perform('add', [newId(), input.value])
-  form.reset()
-}
+cursors(app, { of: board })
+avatars(app.querySelector<HTMLElement>('#avatars')!, { of: board })
+bindText(app.querySelector('textarea')!, board, 'notes')
+undo.onclick = board.undo
+redo.onclick = board.redo
+form.onsubmit = submitText((text) => board.perform('add', [newId(), text]))
 
 const toggle = (id: string) =>
   board.set('todos', (todos) =>
@@ -38,6 +53,8 @@ function createItem(todo: Todo) {
 
 let shown: Todo[] | undefined
 function render() {
+  undo.disabled = !board.status().canUndo
+  redo.disabled = !board.status().canRedo
   const { todos } = board.get()
   // `subscribe` also calls back when only the status has changed.
   if (todos !== shown) list.replaceChildren(...todos.map(createItem))

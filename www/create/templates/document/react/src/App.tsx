@@ -1,32 +1,31 @@
-import { useShared } from 'conflux-wasm/react'
-import { useState } from 'react'
+import { Avatars, Cursors, useShared, useUndo } from 'conflux-wasm/react'
+import { textRef } from 'conflux-wasm/text'
 import { board } from './board'
+import { submitText } from './feedback'
 import { newId } from './rules'
 
 export function App() {
   const [todos, setTodos] = useShared(board, 'todos')
-  const [text, setText] = useState('')
+  const { canUndo, canRedo } = useUndo(board)
 
+  const add = submitText((text) => board.perform('add', [newId(), text]))
   const toggle = (id: string) =>
     setTodos(todos.map((todo) => (todo.id === id ? { ...todo, done: !todo.done } : todo)))
   const remove = (id: string) => setTodos(todos.filter((todo) => todo.id !== id))
 
   return (
-    <>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault()
-          board.perform('add', [newId(), text])
-          setText('')
-        }}
-      >
-        <input
-          value={text}
-          onChange={(event) => setText(event.target.value)}
-          aria-label="New to-do"
-          placeholder="What needs doing?"
-          required
-        />
+    <Cursors of={board}>
+      <header>
+        <Avatars of={board} />
+        <button disabled={!canUndo} onClick={board.undo}>
+          Undo
+        </button>
+        <button disabled={!canRedo} onClick={board.redo}>
+          Redo
+        </button>
+      </header>
+      <form onSubmit={add}>
+        <input aria-label="New to-do" placeholder="What needs doing?" />
         <button>Add</button>
       </form>
       <ul>
@@ -42,6 +41,7 @@ export function App() {
           </li>
         ))}
       </ul>
-    </>
+      <textarea ref={textRef(board, 'notes')} aria-label="Notes" placeholder="Shared notes" />
+    </Cursors>
   )
 }

@@ -26,3 +26,9 @@ test('a to-do that two users add at the same time is on the list once', async ()
   expect(results.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected'])
   await expect.poll(() => bob.get().todos).toMatchObject([{ text: 'milk', done: false }])
 })
+
+test('a refusal names its field', async () => {
+  const adding = open('ann').perform('add', ['a', 'x'.repeat(201)])
+
+  await expect(adding).rejects.toThrow('todos.0.text: That is too long.')
+})

@@ -1,31 +1,36 @@
-import { useShared } from 'conflux-wasm/solid'
-import { For, createSignal } from 'solid-js'
+import { avatars, cursors, useShared, useUndo } from 'conflux-wasm/solid'
+import { bindText } from 'conflux-wasm/text'
+import { For, onCleanup } from 'solid-js'
 import { board } from './board'
+import { submitText } from './feedback'
 import { newId } from './rules'
 
 export function App() {
   const [todos, setTodos] = useShared(board, 'todos')
-  const [text, setText] = createSignal('')
+  const history = useUndo(board)
 
-  function add(event: SubmitEvent) {
-    event.preventDefault()
-    board.perform('add', [newId(), text()])
-    setText('')
-  }
+  const add = submitText((text) => board.perform('add', [newId(), text]))
   const toggle = (id: string) =>
     setTodos(todos().map((todo) => (todo.id === id ? { ...todo, done: !todo.done } : todo)))
   const remove = (id: string) => setTodos(todos().filter((todo) => todo.id !== id))
 
+  let unbindNotes: (() => void) | undefined
+  const bindNotes = (field: HTMLTextAreaElement) => (unbindNotes = bindText(field, board, 'notes'))
+  onCleanup(() => unbindNotes?.())
+
   return (
-    <>
+    <div ref={cursors(() => ({ of: board }))}>
+      <header>
+        <div ref={avatars(() => ({ of: board }))} />
+        <button disabled={!history().canUndo} onClick={board.undo}>
+          Undo
+        </button>
+        <button disabled={!history().canRedo} onClick={board.redo}>
+          Redo
+        </button>
+      </header>
       <form onSubmit={add}>
-        <input
-          value={text()}
-          onInput={(event) => setText(event.target.value)}
-          aria-label="New to-do"
-          placeholder="What needs doing?"
-          required
-        />
+        <input aria-label="New to-do" placeholder="What needs doing?" />
         <button>Add</button>
       </form>
       <ul>
@@ -43,6 +48,7 @@ export function App() {
           )}
         </For>
       </ul>
-    </>
+      <textarea ref={bindNotes} aria-label="Notes" placeholder="Shared notes" />
+    </div>
   )
 }

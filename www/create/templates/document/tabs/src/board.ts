@@ -1,12 +1,13 @@
 import { devtools } from 'conflux-wasm/devtools'
 import { createShared } from 'conflux-wasm/shared'
+import { showError } from './feedback'
 import { rules } from './rules'
 
 export const board = createShared({
   // Tabs with the same name share one document, which the browser stores.
   name: '__NAME__',
   ...rules,
-  onRejected: (error) => alert(error.message),
+  onRejected: showError,
 })
 
 // Alt+Shift+D opens the devtools, which can also start over with the initial state.

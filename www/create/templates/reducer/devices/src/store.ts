@@ -1,5 +1,6 @@
 import conflux from 'conflux-wasm'
 import { devtools } from 'conflux-wasm/devtools'
+import { showError } from './feedback'
 import { methods } from './methods'
 import { showNoLogin } from './no-login'
 import { reduce } from './reducer'
@@ -14,7 +15,7 @@ export const node = conflux({
   reduce,
 })
 
-node.on('rejected', ({ error }) => alert(error.message))
+node.on('rejected', ({ error }) => showError(error))
 node.on('error', (error) =>
   Object(error.cause).status === 401 ? showNoLogin() : console.error(error),
 )

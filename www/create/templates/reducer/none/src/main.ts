@@ -1,18 +1,15 @@
+import { submitText } from './feedback'
 import type { Todo } from './methods'
 import { node } from './store'
 
 const form = document.createElement('form')
 const input = form.appendChild(document.createElement('input'))
-Object.assign(input, { ariaLabel: 'New to-do', placeholder: 'What needs doing?', required: true })
+Object.assign(input, { ariaLabel: 'New to-do', placeholder: 'What needs doing?' })
 form.appendChild(document.createElement('button')).append('Add')
 const list = document.createElement('ul')
 document.getElementById('app')?.append(form, list)
 
-form.onsubmit = (event) => {
-  event.preventDefault()
-  node.perform('add', [input.value])
-  form.reset()
-}
+form.onsubmit = submitText((text) => node.perform('add', [text]))
 
 function createItem(todo: Todo) {
   const item = document.createElement('li')

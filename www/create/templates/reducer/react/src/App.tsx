@@ -1,27 +1,15 @@
 import { useProvisional } from 'conflux-wasm/react'
-import { useState } from 'react'
+import { submitText } from './feedback'
 import { node } from './store'
 
 export function App() {
   const todos = useProvisional(node)
-  const [text, setText] = useState('')
+  const add = submitText((text) => node.perform('add', [text]))
 
   return (
     <>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault()
-          node.perform('add', [text])
-          setText('')
-        }}
-      >
-        <input
-          value={text}
-          onChange={(event) => setText(event.target.value)}
-          aria-label="New to-do"
-          placeholder="What needs doing?"
-          required
-        />
+      <form onSubmit={add}>
+        <input aria-label="New to-do" placeholder="What needs doing?" />
         <button>Add</button>
       </form>
       <ul>

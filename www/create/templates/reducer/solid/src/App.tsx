@@ -1,27 +1,16 @@
 import { useProvisional } from 'conflux-wasm/solid'
-import { For, createSignal } from 'solid-js'
+import { For } from 'solid-js'
+import { submitText } from './feedback'
 import { node } from './store'
 
 export function App() {
   const todos = useProvisional(node)
-  const [text, setText] = createSignal('')
-
-  function add(event: SubmitEvent) {
-    event.preventDefault()
-    node.perform('add', [text()])
-    setText('')
-  }
+  const add = submitText((text) => node.perform('add', [text]))
 
   return (
     <>
       <form onSubmit={add}>
-        <input
-          value={text()}
-          onInput={(event) => setText(event.target.value)}
-          aria-label="New to-do"
-          placeholder="What needs doing?"
-          required
-        />
+        <input aria-label="New to-do" placeholder="What needs doing?" />
         <button>Add</button>
       </form>
       <ul>

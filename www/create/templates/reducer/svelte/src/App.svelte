@@ -1,19 +1,14 @@
 <script lang="ts">
   import { useProvisional } from 'conflux-wasm/svelte'
+  import { submitText } from './feedback'
   import { node } from './store'
 
   const todos = useProvisional(node)
-  let text = $state('')
-
-  function add(event: SubmitEvent) {
-    event.preventDefault()
-    node.perform('add', [text])
-    text = ''
-  }
+  const add = submitText((text) => node.perform('add', [text]))
 </script>
 
 <form onsubmit={add}>
-  <input bind:value={text} aria-label="New to-do" placeholder="What needs doing?" required />
+  <input aria-label="New to-do" placeholder="What needs doing?" />
   <button>Add</button>
 </form>
 <ul>

@@ -1,20 +1,15 @@
 <script setup lang="ts">
 import { useProvisional } from 'conflux-wasm/vue'
-import { ref } from 'vue'
+import { submitText } from './feedback'
 import { node } from './store'
 
 const todos = useProvisional(node)
-const text = ref('')
-
-function add() {
-  node.perform('add', [text.value])
-  text.value = ''
-}
+const add = submitText((text) => node.perform('add', [text]))
 </script>
 
 <template>
-  <form @submit.prevent="add">
-    <input v-model="text" aria-label="New to-do" placeholder="What needs doing?" required />
+  <form @submit="add">
+    <input aria-label="New to-do" placeholder="What needs doing?" />
     <button>Add</button>
   </form>
   <ul>

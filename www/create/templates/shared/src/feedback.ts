@@ -1,0 +1,34 @@
+// Tells the user what was refused, and keeps their text.
+
+function showMessage(text: string) {
+  const message = document.createElement('p')
+  const button = document.createElement('button')
+  Object.assign(button, { textContent: '×', ariaLabel: 'Dismiss', onclick: () => message.remove() })
+  message.append(text, button)
+  document.getElementById('messages')?.append(message)
+  return message
+}
+
+let lastError: HTMLElement | undefined
+
+export function showError(error: Error) {
+  lastError?.remove()
+  lastError = showMessage(error.message)
+}
+
+// Returns a submit handler for a form with one field.
+export function submitText(send: (text: string) => Promise<unknown>) {
+  return (event: Pick<Event, 'preventDefault' | 'target'>) => {
+    event.preventDefault()
+    const field = (event.target as HTMLFormElement).querySelector('input')
+    if (!field?.value) return
+    const text = field.value
+    // The user can type on at once, also offline, and a double click finds nothing more to send.
+    field.value = ''
+    lastError?.remove()
+    send(text).catch(() => {
+      if (field.value) showMessage(`Not added: ${text}`)
+      else field.value = text
+    })
+  }
+}
