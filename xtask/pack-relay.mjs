@@ -1,10 +1,13 @@
 // `node xtask/pack-relay.mjs PROGRAM VERSION FOLDER`: packs the relay for npm into two tarballs.
 // One has the program for this platform. The other one has a script that runs it, and lets npm
 // choose the platform.
-import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+//
+// With `--local`, the script and the program are in one tarball, which needs no registry. Yarn
+// cannot install a package whose optional dependencies are not published.
+import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { npmPack } from './npm.mjs'
+import { nameByContent, npmPack } from './npm.mjs'
 import { links, project } from './project.mjs'
 
 /** The platforms for which `.github/workflows/release.yml` builds the relay. */
@@ -60,30 +63,39 @@ export const launcher = (version) => ({
 })
 
 /**
+ * Returns the path of the tarball.
  * @param {{ name: string }} manifest
  * @param {string} into
- * @param {string[]} files
+ * @param {Record<string, string[]>} files by their folder in the package
  */
 const pack = (manifest, into, files) => {
   const folder = path.join(into, path.basename(manifest.name))
   rmSync(folder, { recursive: true, force: true })
-  mkdirSync(folder, { recursive: true })
-  for (const file of [path.join(root, 'LICENSE'), ...files])
-    cpSync(file, path.join(folder, path.basename(file)))
+  cpSync(path.join(root, 'LICENSE'), path.join(folder, 'LICENSE'))
+  for (const [inner, sources] of Object.entries(files))
+    for (const file of sources) cpSync(file, path.join(folder, inner, path.basename(file)))
   writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
-  console.log(npmPack(folder, into))
+  const tarball = npmPack(folder, into)
   rmSync(folder, { recursive: true })
+  return tarball
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const [program, version, into] = process.argv.slice(2)
-  const notices = path.join(root, 'relay/npm/NOTICES.txt')
-  pack(manifestOf(version, `${process.platform}-${process.arch}`), into, [program, notices])
-  pack(
-    launcher(version),
-    into,
-    ['conflux-relay.mjs', 'program.cjs', 'README.md'].map((name) =>
-      path.join(root, 'relay/npm', name),
-    ),
-  )
+  const [program, version, into, option] = process.argv.slice(2)
+  const platform = `${process.platform}-${process.arch}`
+  const source = (/** @type {string} */ name) => path.join(root, 'relay/npm', name)
+  const binary = [program, source('NOTICES.txt')]
+  const scripts = ['conflux-relay.mjs', 'program.cjs', 'README.md'].map(source)
+  if (option === '--local') {
+    const manifest = {
+      ...launcher(version),
+      optionalDependencies: undefined,
+      preferUnplugged: true,
+      builtFor: platform,
+    }
+    console.log(nameByContent(pack(manifest, into, { '.': scripts, [platform]: binary })))
+  } else {
+    console.log(pack(manifestOf(version, platform), into, { '.': binary }))
+    console.log(pack(launcher(version), into, { '.': scripts }))
+  }
 }

@@ -22,8 +22,7 @@ const page = firstPage.replace(/cluster: .*\n *channel: .*\n/, `${channel}\n`)
 
 const INSTALLERS = {
   npm: ['npm', 'install', '--offline', '--no-audit', '--no-fund'],
-  // Offline, pnpm 12 fails on the optional binaries of other platforms.
-  pnpm: ['npx', '--yes', 'pnpm@10', 'add', '--offline', '--store-dir', '../pnpm-store'],
+  pnpm: ['npx', '--yes', 'pnpm@12', 'add', '--offline', '--store-dir', '../pnpm-store'],
 }
 
 const tarballsIn = async (folder) =>
@@ -68,7 +67,7 @@ describe('a static page on the relay', () => {
     await copyFile(process.env.CONFLUX_RELAY ?? `target/debug/${file}`, program)
     // A debug build with its symbols takes long to compress. Only Linux has them in the binary.
     if (process.platform === 'linux') await runCommand('strip', [program])
-    await runCommand(process.execPath, ['xtask/pack-relay.mjs', program, '0.0.0', root])
+    await runCommand(process.execPath, ['xtask/pack-relay.mjs', program, '0.0.0', root, '--local'])
     tarballs = [...(await tarballsIn(path.dirname(packageDir))), ...(await tarballsIn(root))]
     while (profiles.length < 2) profiles.push(await launchPlain(['--headless']))
   })

@@ -3,13 +3,14 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { cp, mkdir, mkdtemp, readFile, readdir, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, readdir, rm } from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { launch, openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
 import { eventually, run, start } from '../relay/support.mjs'
+import { replayDockerfile } from './dockerfile.mjs'
 import { edit, usesNextTemplate } from './next-app.mjs'
 import {
   FRAMEWORKS,
@@ -165,26 +166,7 @@ it('an app with a server goes from development to production, and survives SIGKI
 it("the steps of the template's Dockerfile give a server that needs only its volume", async (t) => {
   const { cwd: context } = await createWithServer('container')
   await addLogin({ cwd: context })
-  const steps = (await readFile(path.join(context, 'Dockerfile'), 'utf8')).trim().split(/\n+/)
-  const [stages, variables] = [[], {}]
-  let command
-  // Without a container engine, each stage is a folder that stands for /app.
-  for (const [, step, text] of steps.map((line) => /^(\w+) (.*)/.exec(line))) {
-    const cwd = stages.at(-1)
-    if (step === 'FROM') await mkdir(stages[stages.push(`${context}-${stages.length}`) - 1])
-    if (step === 'RUN' && !text.startsWith('apt-get'))
-      await run('sh', ['-c', text.replace('--owner node ', '')], { cwd, env })
-    if (step === 'ENV')
-      Object.assign(variables, Object.fromEntries(text.split(' ').map((it) => it.split('='))))
-    if (step === 'CMD') command = JSON.parse(text)
-    if (step !== 'COPY') continue
-    const [to, from, flag] = text.split(' ').reverse()
-    const source = flag
-      ? from.replace('/app', stages[0])
-      : path.join(context, from.replace('*', ''))
-    const target = path.join(cwd, to.endsWith('/') ? path.basename(source) : to)
-    await cp(source, target, { recursive: true, verbatimSymlinks: true })
-  }
+  const { steps, stages, variables, command } = await replayDockerfile(context, env)
   assert.deepEqual(variables, { NODE_ENV: 'production', HOST: '0.0.0.0', PORT: '3000' })
   // The `room` commands need them for a database with TLS.
   assert.match(steps.join('\n').split('FROM').at(-1), /apt-get install .*ca-certificates/)

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import * as prompts from '@clack/prompts'
 import { fail, projectFiles, writeProject } from './project.js'
+import { withVendored } from './vendor.js'
 
 const QUESTIONS = {
   framework: {
@@ -120,7 +121,7 @@ const main = async () => {
   if (framework === 'next' && share !== 'devices')
     throw fail('INVALID_ARGUMENT', 'The Next.js template shares between devices: remove --share.')
   const { version } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8'))
-  writeProject(folder, projectFiles({ folder, framework, share, api, version }))
+  writeProject(folder, withVendored(projectFiles({ folder, framework, share, api, version })))
   const manager = /^(pnpm|yarn|bun)\//.exec(process.env.npm_config_user_agent ?? '')?.[1] ?? 'npm'
   const cd = folder === '.' ? '' : `  cd ${forShell(folder.replace(/^-/, './-'))}\n`
   console.log(

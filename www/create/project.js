@@ -108,7 +108,7 @@ export const projectFiles = ({ folder, framework, share, api, version }) => {
 /**
  * Writes all files, or none if one of them exists.
  * @param {string} folder
- * @param {Map<string, string>} files
+ * @param {Map<string, string | Buffer>} files
  */
 export const writeProject = (folder, files) => {
   const stat = (/** @type {string} */ name) =>

@@ -17,11 +17,11 @@ pub(crate) fn release(only_relay: bool) -> Result<()> {
     files::remove(&folder)?;
     fs::create_dir_all(&folder)?;
     tools::check_node()?;
-    pack_relay(&relay()?, &folder)?;
+    pack_relay(&relay()?, &folder, &[])?;
     if !only_relay {
         let tarball = build::tarball(&build::release()?)?;
         fs::copy(&tarball, folder.join(tarball.file_name().unwrap_or_default()))?;
-        pack_create(&folder)?;
+        pack_create(&folder, &[])?;
         crates(&folder)?;
         programs::require(&["chromium"])?;
         step("installing them");
@@ -43,28 +43,29 @@ pub(crate) fn for_this_machine(build: Build) -> Result<()> {
         Build::Quick | Build::Tested => (tools::build_program("conflux-relay"), "debug"),
     };
     run(compile)?;
-    let mut tarballs =
-        pack_relay(&tools::program(profile, "conflux-relay"), &package.with_file_name("relay"))?;
-    tarballs.insert(0, package.display().to_string());
-    let create = pack_create(&package.with_file_name("create"))?;
+    let program = tools::program(profile, "conflux-relay");
+    let relay = pack_relay(&program, &package.with_file_name("relay"), &["--local"])?;
+    let tarballs = [package.display().to_string(), relay];
+    let create = pack_create(&package.with_file_name("create"), &tarballs)?;
     step("to start a new project, run this");
-    println!("npx --package \"{create}\" create-conflux my-app --document");
-    step("to install the package and the relay, run this in your project");
+    println!("npx --package \"{create}\" create-conflux my-app");
+    step("to add the package and the relay to an existing project, run this in it");
     println!("npm install \"{}\"", tarballs.join("\" \""));
     Ok(())
 }
 
-/// Packs the relay for npm into a folder. Returns the paths of the tarballs.
-fn pack_relay(program: &Path, folder: &Path) -> Result<Vec<String>> {
+/// Packs the relay for npm into a folder. Returns the paths of the tarballs, one on each line.
+fn pack_relay(program: &Path, folder: &Path, options: &[&str]) -> Result<String> {
     let mut pack = command("node", ["xtask/pack-relay.mjs"]);
-    pack.arg(program).arg(env!("CARGO_PKG_VERSION")).arg(folder);
-    Ok(output(pack)?.lines().map(String::from).collect())
+    pack.arg(program).arg(env!("CARGO_PKG_VERSION")).arg(folder).args(options);
+    Ok(output(pack)?.trim().to_owned())
 }
 
-/// Packs `create-conflux` into a folder. Returns the path of the tarball.
-fn pack_create(folder: &Path) -> Result<String> {
+/// Packs `create-conflux` into a folder, with the tarballs that its projects use in place of npm's.
+/// Returns the path of its own tarball.
+fn pack_create(folder: &Path, vendored: &[String]) -> Result<String> {
     let mut pack = command("node", ["xtask/pack-create.mjs", env!("CARGO_PKG_VERSION")]);
-    pack.arg(folder);
+    pack.arg(folder).args(vendored);
     Ok(output(pack)?.trim().to_owned())
 }
 
