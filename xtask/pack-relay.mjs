@@ -4,7 +4,7 @@
 //
 // With `--local`, the script and the program are in one tarball, which needs no registry. Yarn
 // cannot install a package whose optional dependencies are not published.
-import { cpSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { nameByContent, npmPack } from './npm.mjs'
@@ -64,13 +64,13 @@ export const launcher = (version) => ({
 
 /**
  * Returns the path of the tarball.
- * @param {{ name: string }} manifest
+ * @param {object} manifest
  * @param {string} into
  * @param {Record<string, string[]>} files by their folder in the package
  */
 const pack = (manifest, into, files) => {
-  const folder = path.join(into, path.basename(manifest.name))
-  rmSync(folder, { recursive: true, force: true })
+  mkdirSync(into, { recursive: true })
+  const folder = mkdtempSync(path.join(into, 'packing-'))
   cpSync(path.join(root, 'LICENSE'), path.join(folder, 'LICENSE'))
   for (const [inner, sources] of Object.entries(files))
     for (const file of sources) cpSync(file, path.join(folder, inner, path.basename(file)))

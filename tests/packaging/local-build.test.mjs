@@ -46,7 +46,7 @@ const env = {
 /** Packs the generator as xtask/src/release.rs does, on this platform or as if on another. */
 const packGenerator = async (platform = process.platform) => {
   const [folder, built] = [folderWith(), path.dirname(packageDir)]
-  const program = path.join(folder, 'bin/conflux-relay')
+  const program = path.join(folder, 'conflux-relay')
   cpSync(process.env.CONFLUX_RELAY, program)
   // A debug build with its symbols takes long to compress.
   if (process.platform === 'linux') await run('strip', [program])
