@@ -184,6 +184,12 @@ export const looksCollaborative = async (browser, address) => {
   await button('Redo').click()
   await haveNotes('Shop on Monday!')
 
+  await two.keyboard.insertText(' long'.repeat(2000))
+  await shows(two, 'notes: That is too long.')
+  await shows(two, 'Not saved: Shop on Monday! long long')
+  await haveNotes('Shop on Monday!')
+  for (const _ of [1, 2]) await two.getByRole('button', { name: 'Dismiss' }).first().click()
+
   await addTodo(two, 'figs')
   await one.click('[aria-label="Remove figs"]')
   await two.waitForSelector('main li', { state: 'detached' })

@@ -1,4 +1,5 @@
 // Tells the user what was refused, and keeps their text.
+import type { RejectedChange } from 'conflux-wasm/shared'
 
 function showMessage(text: string) {
   const message = document.createElement('p')
@@ -10,10 +11,16 @@ function showMessage(text: string) {
 }
 
 let lastError: HTMLElement | undefined
+let unsaved: HTMLElement | undefined
 
-export function showError(error: Error) {
+export function showError(error: Error, change?: RejectedChange) {
   lastError?.remove()
   lastError = showMessage(error.message)
+  // Typing that was rolled back stays here, for the user to copy.
+  const text = change?.dropped?.find(({ value }) => typeof value === 'string')?.value
+  if (!text) return
+  unsaved?.remove()
+  unsaved = showMessage(`Not saved: ${text}`)
 }
 
 // Returns a submit handler for a form with one field.

@@ -39,7 +39,7 @@ export function Document({ room, url, user, first }: Props) {
   const { canUndo, outdated, handedBack } = useStatus(doc)
   const unsaved = handedBack
     .flatMap(({ dropped = [] }) => dropped.map(({ value }) => value))
-    .filter((value) => typeof value === 'string')
+    .findLast((value) => typeof value === 'string')
 
   const onPublish = () =>
     publish(room).then(setProblem, () => setProblem('That failed. Try again.'))
@@ -78,9 +78,9 @@ export function Document({ room, url, user, first }: Props) {
         )}
       </div>
       {outdated && <p role="alert">The app has changed. Please reload.</p>}
-      {(problem || unsaved.length > 0) && (
+      {(problem || unsaved) && (
         <p role="alert">
-          {problem} {unsaved.length > 0 && `Not saved: ${unsaved.join('')}`}{' '}
+          {problem} {unsaved && `Not saved: ${unsaved}`}{' '}
           <button className="quiet" onClick={onClose}>
             Close
           </button>
