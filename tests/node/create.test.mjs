@@ -197,7 +197,9 @@ it('docs/nextjs.md shows the code of the Next.js template', (t) => {
   assert.match(create('app', '--framework', 'next', '--share', 'tabs').stderr, /^INVALID_ARGUMENT/)
   create('app', '--framework', 'next')
   const blocks = [
-    ...readFileSync('docs/nextjs.md', 'utf8').matchAll(/```tsx?\n\/\/ (.*)\n([^]*?)```/g),
+    ...readFileSync('docs/nextjs.md', 'utf8')
+      .split('## Use your login')[1]
+      .matchAll(/```tsx?\n\/\/ (.*)\n([^]*?)```/g),
   ]
   const flat = (code) => code.replace(/^ +/gm, '')
   assert.equal(blocks.length, 6)
