@@ -30,7 +30,8 @@ const openBoard = async (t, site, cookie, room = 'doc-1', channel = {}) => {
     conflux,
     room,
     channel: { url: `${site}/conflux`, headers: { cookie }, WebSocket, ...channel },
-    initial: { todos: [] },
+    initial: { todos: [], notes: '' },
+    merge: { notes: { kind: 'text' } },
     onRejected: (error) => rejected.push(error),
   })
   t.after(board.close)
@@ -207,7 +208,7 @@ it('docs/server.md serves several kinds of rooms, to users with a bearer token',
   const [, rooms] = /`(rooms: \{.*?)`/.exec(page)
   const { site } = await startServer(t, {
     'src/server.ts': `import { rules } from './rules'
-      const lobby = { initial: { todos: [] }, methods: { add: () => new Error('Not here') } }
+      const lobby = { ...rules, methods: { add: () => new Error('Not here') } }
       const authorize = ({ headers }) => ({ sub: headers.authorization, role: 'write' })
       export default { ${rooms}, authorize }
       export const routes = (server) => server.express()`,
