@@ -171,7 +171,7 @@ export const bundle = async (folder) => {
       outdir: '.',
       platform: 'node',
       inject: [],
-      external: ['./node.cjs', './relaysocket.cjs', 'vite', 'jiti'],
+      external: ['./node.cjs', './relaysocket.cjs', 'vite', 'jiti', 'get-tsconfig'],
     }),
   ])
   const inputs = results

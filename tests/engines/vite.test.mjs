@@ -1,6 +1,6 @@
 // A document and the plugin under each major version of Vite.
 import assert from 'node:assert/strict'
-import { cpSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { after, describe, it } from 'node:test'
 import { launch } from '../browser/support.mjs'
@@ -48,7 +48,8 @@ const createProject = (version, files) => {
   cpSync(packageDir, path.join(cwd, 'node_modules/conflux-wasm'), { recursive: true })
   const vite = path.join(tools, `node_modules/vite-${version}`)
   symlinkSync(vite, path.join(cwd, 'node_modules/vite'), 'junction')
-  symlinkSync(path.resolve('node_modules/jiti'), path.join(cwd, 'node_modules/jiti'), 'junction')
+  for (const name of ['node_modules/jiti', 'node_modules/get-tsconfig'])
+    symlinkSync(path.resolve(name), path.join(cwd, name), 'junction')
   return {
     cwd,
     addImports: (entries) => writeFileSync(path.join(cwd, 'main.js'), main(entries)),
@@ -80,11 +81,17 @@ const shareThroughProxy = async (t, version, command) => {
   const isUp = () => fetch(`http://127.0.0.1:${port}`).catch(() => {})
   await eventually(isUp, () => rooms.log)
   if (command === 'preview') await project.build()
-  await likeBetweenUsers(t, (await project.serve(t, command)).site)
+  const { site } = await project.serve(t, command)
+  await likeBetweenUsers(t, site)
 
   const hasRooms = (folder) =>
     readdirSync(folder, { recursive: true }).some((file) => file.endsWith('rooms.sqlite'))
   assert.deepEqual([hasRooms(home), hasRooms(project.cwd)], [true, false])
+
+  // `conflux start` creates this folder.
+  mkdirSync(path.join(project.cwd, 'conflux-data'))
+  writeFileSync(path.join(project.cwd, 'conflux-data/relay.key'), 'the-secret')
+  assert.doesNotMatch(await (await fetch(`${site}/conflux-data/relay.key`)).text(), /the-secret/)
 }
 
 for (const version of [5, 6, 7, 8]) {

@@ -50,7 +50,7 @@ const serve = async (t, command, files, env) => {
     renameSync(`${cwd}.saved`, file)
     return it.logged(expected)
   }
-  await it.logged(/listening|not started/)
+  await it.logged(/listening|has stopped/)
   const get = async (route) => (await fetch(`${site}${route}`)).text()
   return Object.assign(it, { cwd, port, site, save, get })
 }
@@ -63,9 +63,9 @@ it('`dev` runs TypeScript, restarts after an edit, and keeps the rooms', async (
   await ann.perform('add', ['tea'])
   assert.deepEqual(ann.getState(), ['old milk', 'new tea'])
 
-  await dev.save('src/rules.ts', 'export const methods = {', /rules\.ts:1:24[^]*not started/)
+  await dev.save('src/rules.ts', 'export const methods = {', /rules\.ts:1:24[^]*has stopped/)
   const pending = ann.perform('add', ['jam'])
-  await dev.save('src/rules.ts', "export { methods } from './more'", /\.\/more[^]*not started/)
+  await dev.save('src/rules.ts', "export { methods } from './more'", /\.\/more[^]*has stopped/)
   await dev.save('src/more.ts', RULES)
   await pending
   assert.deepEqual(ann.getState(), ['old milk', 'new tea', 'old jam'])
@@ -88,6 +88,43 @@ it('`dev` also follows ES modules, JSON and .env files', async (t) => {
   await dev.save('.env.local', '\uFEFFNAME="Ann"\r\n')
   assert.equal(await dev.get('/env'), '["development","Ann"]')
 })
+
+it('`dev` waits for a fix after an uncaught error', async (t) => {
+  const dev = await serve(t, 'dev', {
+    'server.ts': SERVER.replace(
+      "throw new Error('the",
+      "void Promise.reject(new Error('the",
+    ).replace("cause')", "cause'))"),
+  })
+  await dev.get('/fail')
+  await dev.logged(/the secret cause[^]*has stopped\. Save server\.ts/)
+  await dev.save('server.ts', SERVER)
+  assert.equal(await visitor(t, dev.site).perform('add', ['milk']), 'old milk')
+})
+
+it('a signal ends `dev` while the module loops', { skip: needsUnix }, async (t) => {
+  const cwd = project({
+    'server.js': "require('fs').writeSync(1, `in ${process.pid}.`); for (;;);",
+  })
+  const dev = launch(t, cwd, ['dev'])
+  const [, pid] = await dev.logged(/in (\d+)\./)
+  await dev.stop()
+  assert.throws(() => process.kill(Number(pid), 0), { code: 'ESRCH' })
+})
+
+for (const config of ['jsconfig.json', 'tsconfig.app.json']) {
+  it(`the module can use the aliases of ${config}, and what its bundler provides`, async (t) => {
+    const { site } = await serve(t, 'start', {
+      'tsconfig.json': '{}',
+      [config]: FILES['tsconfig.json'],
+      'src/rules.ts': `import 'server-only'
+        import '@fastify/cookie'
+        const { DEV, PROD, MODE } = import.meta.env
+        export const methods = { add: () => [Boolean(DEV), Boolean(PROD), MODE] }`,
+    })
+    assert.deepEqual(await visitor(t, site, 'ann').perform('add'), [false, true, 'production'])
+  })
+}
 
 const statusOf = async (port, headers) => {
   const options = { host: '127.0.0.1', port, path: '/conflux/token?room=r', method: 'POST' }
@@ -168,6 +205,7 @@ it('a mistake gets its cause, and the exit code 1', async (t) => {
     ...FILES,
     'named.ts': 'export const authorize = () => null',
     'open.js': "export default { shared: { initial: {} }, data: 'stored' }",
+    'public.ts': SERVER.replace('stored', './public/rooms'),
     'throws.ts': "\n\nthrow new Error('Set DATABASE_URL')",
   })
   for (const [args, message, env, folder = cwd] of [
@@ -179,6 +217,7 @@ it('a mistake gets its cause, and the exit code 1', async (t) => {
     [['dev', '--port', '80a'], /must be a number up to 65535, and is "80a"/],
     [['dev'], /NODE_ENV is production: use `start`/, { NODE_ENV: 'production' }],
     [['start', 'named.ts'], /^INVALID_OPTIONS: .* as its default export\n$/],
+    [['start', 'public.ts'], /`data` must not be in public/],
     [['start', 'open.js'], /`authorize` is required/],
     [['start', 'throws.ts'], /Set DATABASE_URL\n.*throws\.ts:3:/],
     [['start'], /EADDRINUSE.*--port/, { CONFLUX_PORT: taken.address().port }],

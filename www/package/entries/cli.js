@@ -5,7 +5,7 @@ import path from 'node:path'
 import { parseArgs, parseEnv } from 'node:util'
 import { fail } from '../common/errors.js'
 import { describe } from '../common/options.js'
-import { importModule } from '../server/import-module.js'
+import { CONFIGS, importModule } from '../server/import-module.js'
 import { Watcher, isSupervised, supervise } from '../server/reload.js'
 import { serveModule } from '../server/serve-module.js'
 import conflux from './node.cjs'
@@ -46,18 +46,20 @@ const findModule = (given) => {
 
 /**
  * Reads the .env files of a mode, in the order of Next.js. A variable keeps its first value.
- * Returns their paths, including those of the missing ones.
+ * Returns their names, including those of the missing ones.
  * @param {string} mode
  */
 const loadEnv = (mode) => {
-  process.env.NODE_ENV = mode
+  // The app's code also gets these as `import.meta.env`.
+  const flag = mode === 'production' ? 'PROD' : 'DEV'
+  Object.assign(process.env, { NODE_ENV: mode, MODE: mode, [flag]: 'true' })
   const files = [`.env.${mode}.local`, '.env.local', `.env.${mode}`, '.env']
   for (const file of files.filter(existsSync)) {
     // Unlike `process.loadEnvFile`, this removes a byte order mark.
     const variables = parseEnv(new TextDecoder().decode(readFileSync(file)))
     for (const [name, value] of Object.entries(variables)) process.env[name] ??= value
   }
-  return files.map((file) => path.resolve(file))
+  return files
 }
 
 /** @param {{ port?: string, host?: string }} flags */
@@ -101,20 +103,27 @@ const main = async () => {
     await (await running)?.close()
     process.exit(code)
   }
-  for (const event of ['SIGINT', 'SIGTERM']) process.on(event, () => exit(0))
-
   const watcher = isDev ? new Watcher(exit) : undefined
-  for (const name of [file, ...envFiles]) watcher?.add(name)
+  /** @param {unknown} error */
+  const waitForFix = async (error) => {
+    watcher?.addFolders()
+    print(error)
+    await (await running)?.close()
+    console.error(`The room server has stopped. Save ${path.basename(file)} to start it again.`)
+  }
+  if (watcher) process.on('uncaughtException', waitForFix)
+  for (const name of [file, ...envFiles, ...CONFIGS]) watcher?.add(path.resolve(name))
+
   try {
     const module = await importModule(file, watcher?.add.bind(watcher))
+    // Until here, a signal also ends a module that loops.
+    for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => exit(0))
     const starting = serveModule(conflux, module, { ...address, isDev })
     running = starting.catch(() => {})
     console.log(`The room server is listening at ${(await starting).url}`)
   } catch (error) {
     if (!watcher) throw error
-    watcher.addFolders()
-    print(error)
-    console.error('The room server has not started. It tries again when you save a file.')
+    await waitForFix(error)
   }
 }
 

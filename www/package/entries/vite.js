@@ -6,7 +6,7 @@ import { fail } from '../common/errors.js'
 import { describe, invalid } from '../common/options.js'
 import { attach } from '../server/attach.js'
 import { KEY_FILE } from '../server/child-relay.js'
-import { DATA_FOLDER, defaultDataFolder } from '../server/data-folder.js'
+import { DATA_FOLDER, checkOutside, defaultDataFolder } from '../server/data-folder.js'
 import { DevServer } from '../server/dev-server.js'
 import { SEAL_KEY_FILE } from '../server/seal-keys.js'
 import createNode from './node.cjs'
@@ -75,10 +75,8 @@ const inProject = (module, { root, publicDir, build }) => {
   // `createServer` refuses it.
   if (typeof given !== 'string' || given.trim() === '') return module
   const data = path.resolve(root, given)
-  for (const folder of [publicDir, build.outDir].filter(Boolean)) {
-    if (`${data}${path.sep}`.startsWith(`${path.resolve(root, folder)}${path.sep}`))
-      throw invalid(`\`data\` must not be in ${folder}, whose files are public`)
-  }
+  for (const folder of [publicDir, build.outDir].filter(Boolean))
+    checkOutside(data, path.resolve(root, folder))
   return { ...module, default: { ...options, data } }
 }
 

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, realpathSync } from 'node:fs'
 import { homedir } from 'node:os'
 import path from 'node:path'
+import { invalid } from '../common/options.js'
 
 export const DATA_FOLDER = 'conflux-data'
 
@@ -30,4 +31,14 @@ export const defaultDataFolder = (project, isPrivate) => {
   if (isPrivate && !existsSync(outside)) return inside
   console.info(`conflux: the data folder is ${outside}. Set \`data\` to choose another`)
   return outside
+}
+
+/**
+ * Throws if the data would be in a folder that the app publishes.
+ * @param {string} data
+ * @param {string} folder
+ */
+export const checkOutside = (data, folder) => {
+  if (`${path.resolve(data)}${path.sep}`.startsWith(`${path.resolve(folder)}${path.sep}`))
+    throw invalid(`\`data\` must not be in ${folder}, whose files are public`)
 }

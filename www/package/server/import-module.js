@@ -1,8 +1,26 @@
 // Loads the app's server module as its bundler would: with TypeScript, imports without extensions,
-// the `paths` of tsconfig.json, and ES syntax in a project of any `type`.
+// aliases, and ES syntax in a project of any `type`.
 import { registerHooks } from 'node:module'
+import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { createPathsMatcher, getTsconfig } from 'get-tsconfig'
 import { createJiti } from 'jiti'
+
+export const CONFIGS = ['tsconfig.json', 'tsconfig.app.json', 'jsconfig.json']
+
+/** @param {string} pattern */
+const withoutStar = (pattern) => pattern.replace(/\*$/, '')
+
+/**
+ * The `paths` of a config as aliases. jiti itself reads only tsconfig.json.
+ * @type {(file: string, name: string) => string[][]}
+ */
+const aliasesIn = (file, name) => {
+  const found = getTsconfig(path.dirname(file), name)
+  const match = found && createPathsMatcher(found)
+  const patterns = Object.keys(found?.config.compilerOptions?.paths ?? {})
+  return patterns.map((pattern) => [pattern, ...(match?.(pattern) ?? [])].map(withoutStar))
+}
 
 /**
  * @param {string} file
@@ -10,8 +28,16 @@ import { createJiti } from 'jiti'
  * @returns {Promise<import('./dev-server.js').ServerModule>}
  */
 export const importModule = (file, onFile) => {
-  // The cache may be in a temporary folder to which other users can write.
-  const options = { fsCache: false, jsx: true, tsconfigPaths: true }
+  /** @type {import('jiti').JitiOptions} */
+  const options = {
+    // The cache may be in a temporary folder to which other users can write.
+    fsCache: false,
+    jsx: { runtime: 'automatic' },
+    tsconfigPaths: true,
+    alias: Object.fromEntries(CONFIGS.slice(1).flatMap((name) => aliasesIn(file, name))),
+    // In Next.js, this import marks code that no page may load.
+    virtualModules: { 'server-only': {} },
+  }
   const jiti = createJiti(file, options)
   if (!onFile) return jiti.import(file)
 

@@ -7,6 +7,8 @@ import path from 'node:path'
 
 /** The exit code with which a run asks for the next one. */
 const RESTART = 75
+/** After so many ms, a run that does not stop is killed: the app's code may be in a loop. */
+const PATIENCE = 5_000
 
 export const isSupervised = process.env.CONFLUX_SUPERVISOR === String(process.ppid)
 
@@ -21,6 +23,7 @@ export const supervise = async () => {
       isStopping = true
       // On Windows, a signal would end it without saving the rooms.
       if (child.connected) child.disconnect()
+      setTimeout(() => child.kill('SIGKILL'), PATIENCE)
     })
   }
   for (;;) {

@@ -5,12 +5,16 @@ import net from 'node:net'
 import { invalid } from '../common/options.js'
 import { AppServer } from './app-server.js'
 import { attach } from './attach.js'
+import { checkOutside } from './data-folder.js'
 import { optionsOf } from './dev-server.js'
 import { refuse } from './forward.js'
 import { DEFAULT_PATH } from './gateway.js'
 
 /** @import { IncomingMessage } from 'node:http' */
 /** @import { Conflux } from '../api/context.js' */
+
+/** The folders that frameworks publish. */
+const PUBLIC = ['public', 'static', 'dist']
 
 /** @param {string} [url] */
 const hostOf = (url = '') => URL.parse(url)?.hostname.replace(/^\[|\]$/g, '') ?? ''
@@ -40,6 +44,8 @@ const isKnownHost = ({ headers }, allowOrigins = []) => {
  */
 export const serveModule = async (conflux, module, { port, host, isDev }) => {
   const options = optionsOf(module)
+  if (typeof options.data === 'string')
+    for (const folder of PUBLIC) checkOutside(options.data, folder)
   const mode = isDev ? { allowsDevUsers: true, isOwnPage } : {}
   const server = await AppServer.start(conflux, options, mode)
   const listener = http.createServer()
