@@ -336,7 +336,9 @@ it('life-of-a-change.md is right about a document without storage that closes du
   const board = BOARD.replace('initial:', "storage: 'memory', initial:")
   const { open, connection } = await setUp(t, { './board.js': board, main }, {})
   const page = await open()
+  // The fake `clearTimeout` cannot cancel a real timer, so the page must start with this clock.
   await page.clock.install()
+  await page.reload()
   await saved(page)
   await disconnect(page, connection)
   await addCard(page, 'milk')

@@ -145,6 +145,9 @@ describe('the latest state', { timeout: 120_000 }, () => {
       /start=false/.test((await read({ start: false })).body.error?.message),
     )
     await edit.page.close()
+    await eventually(async () => (await relay.metric('guests')) === 0)
+    // A room stays open for a minute after a user, and for a second after a request.
+    await read({ start: false })
     await eventually(async () => (await relay.metric('rooms')) === 0)
     const second = await deploy(t, relay, {}, ofDocument)
     assert.deepEqual([(await read({ start: false })).status, second.rooms], [503, []])
