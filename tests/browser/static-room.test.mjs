@@ -21,8 +21,8 @@ const [, command] = /`(npx conflux-relay --host .*?)`/.exec(guide)
 const page = firstPage.replace(/cluster: .*\n *channel: .*\n/, `${channel}\n`)
 
 const INSTALLERS = {
-  npm: ['npm', 'install', '--offline', '--no-audit', '--no-fund'],
-  pnpm: ['npx', '--yes', 'pnpm@12', 'add', '--offline', '--store-dir', '../pnpm-store'],
+  npm: ['npm', 'install', '--prefer-offline', '--no-audit', '--no-fund'],
+  pnpm: ['npx', '--yes', 'pnpm@12', 'add', '--prefer-offline', '--store-dir', '../pnpm-store'],
 }
 
 const tarballsIn = async (folder) =>

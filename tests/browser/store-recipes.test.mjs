@@ -149,7 +149,7 @@ it('a reducer with a context shares its data, and keeps its local keys', async (
 })
 
 it("the import of saved atoms and undo.md's shortcuts do nothing on a server", async () => {
-  const withReducer = (await block('reducer-features', "cluster: 'card'")).replace(
+  const withReducer = (await block('reducer-features', "cluster: 'card'", 'jsx')).replace(
     /^[^]*export const title.*/,
     '',
   )

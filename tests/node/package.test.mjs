@@ -32,7 +32,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
     before(async () => {
       folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-install-'))
       await writeFile(path.join(folder, 'package.json'), '{"private": true}')
-      await runCommand('npm', ['install', '--offline', '--no-audit', '--no-fund', await source()], { cwd: folder })
+      await runCommand('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', await source()], { cwd: folder })
     })
     after(() => rm(folder, { recursive: true }))
 
