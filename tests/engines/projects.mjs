@@ -1,5 +1,6 @@
 // Installs and runs the projects in this folder, which have their own versions of their tools.
 import assert from 'node:assert/strict'
+import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { cp, readFile, readdir, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -7,6 +8,16 @@ import { freePort, packageDir } from '../node/support.mjs'
 import { eventually, program, run, start } from '../relay/support.mjs'
 
 export const COMMAND = 'node_modules/conflux-wasm/cli.js'
+
+/** Installs a copy of the package. Its dependencies go inside, as a project may have other versions. */
+export const copyPackage = (project) => {
+  const folder = path.join(project, 'node_modules/conflux-wasm')
+  cpSync(packageDir, folder, { recursive: true })
+  mkdirSync(path.join(folder, 'node_modules'))
+  const { dependencies } = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'))
+  for (const name of Object.keys(dependencies).map((it) => `node_modules/${it}`))
+    symlinkSync(path.resolve(name), path.join(folder, name), 'junction')
+}
 
 /** Copies a project beside the build, installs its tools and the package, and returns its folder. */
 export const install = async (name) => {
@@ -26,7 +37,7 @@ export const install = async (name) => {
     '--config.node-linker=hoisted',
   ]
   await run('npx', args, { cwd: folder, env: { ...process.env, CI: '1' } })
-  await cp(packageDir, inside('node_modules/conflux-wasm'), { recursive: true })
+  copyPackage(folder)
   // Svelte's Vite plugin bundles every listed package that has `svelte` as a peer dependency, unless
   // it is told not to.
   const manifest = JSON.parse(await readFile(inside('package.json'), 'utf8'))

@@ -1,14 +1,15 @@
 // A document and the plugin under each major version of Vite.
 import assert from 'node:assert/strict'
-import { cpSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { after, describe, it } from 'node:test'
 import { launch } from '../browser/support.mjs'
-import { freePort, packageDir } from '../node/support.mjs'
+import { freePort } from '../node/support.mjs'
 import { block } from '../relay/app-server.mjs'
 import { eventually, folderWith, run, start } from '../relay/support.mjs'
 import {
   COMMAND,
+  copyPackage,
   install,
   likeBetweenTabs,
   newProfile,
@@ -45,11 +46,9 @@ const createProject = (version, files) => {
     ...files,
   })
   // A copy, because Vite does not pre-bundle a linked package.
-  cpSync(packageDir, path.join(cwd, 'node_modules/conflux-wasm'), { recursive: true })
+  copyPackage(cwd)
   const vite = path.join(tools, `node_modules/vite-${version}`)
   symlinkSync(vite, path.join(cwd, 'node_modules/vite'), 'junction')
-  for (const name of ['node_modules/jiti', 'node_modules/get-tsconfig'])
-    symlinkSync(path.resolve(name), path.join(cwd, name), 'junction')
   return {
     cwd,
     addImports: (entries) => writeFileSync(path.join(cwd, 'main.js'), main(entries)),
