@@ -48,7 +48,7 @@ export const startRegistry = async (folder, version) => {
       .update(tarballs.get(file) ?? '')
       .digest('base64')}`
     // The public registry normalizes `bin` in this way.
-    const bin = typeof manifest.bin === 'string' ? { [manifest.name]: manifest.bin } : undefined
+    const bin = typeof manifest.bin === 'string' ? { [manifest.name]: manifest.bin } : manifest.bin
     const versions = {
       [version]: { ...manifest, bin, dist: { tarball: origin + file, integrity } },
     }
