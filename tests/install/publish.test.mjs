@@ -22,6 +22,7 @@ const install = async (...specs) => {
   return path.join(cwd, 'node_modules/.bin')
 }
 const verdaccio = path.join(await install('verdaccio@6'), 'verdaccio')
+const upstream = await run('npm', ['config', 'get', 'registry'])
 
 /**
  * Verdaccio behind a proxy that can refuse or hide a package, and ask for a one-time password.
@@ -36,6 +37,9 @@ const startRegistry = async (t) => {
   const registry = { events: [], trusted: {}, refused: undefined, hidden: undefined, looks: 0 }
   const proxy = http.createServer((request, response) => {
     const name = decodeURIComponent(request.url.slice(1))
+    // The packages' dependencies.
+    if (request.method === 'GET' && !/conflux|^-\//.test(name))
+      return response.writeHead(307, { location: upstream + request.url.slice(1) }).end()
     if (registry.otp && request.method !== 'GET' && request.headers['npm-otp'] !== registry.otp)
       return response.writeHead(401, { 'www-authenticate': 'OTP' }).end('{}')
     const [, trusting] = /^-\/package\/(.*)\/trust$/.exec(name) ?? []

@@ -27,7 +27,7 @@ export function showError(error: Error, change?: RejectedChange) {
 export function submitText(send: (text: string) => Promise<unknown>) {
   return (event: Pick<Event, 'preventDefault' | 'target'>) => {
     event.preventDefault()
-    const field = (event.target as HTMLFormElement).querySelector('input')
+    const field = event.target instanceof Element ? event.target.querySelector('input') : null
     if (!field?.value) return
     const text = field.value
     // The user can type on at once, also offline, and a double click finds nothing more to send.
