@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { after, describe, it } from 'node:test'
 import { eventually as until } from '../relay/support.mjs'
+import { hasCachedCopy } from './cached-copy.mjs'
 import { FAILS, MILK, appOf, finish, setUp, work } from './migrated-app.mjs'
 import { closePage, eventually, launch } from './support.mjs'
 
@@ -57,6 +58,8 @@ describe('unsent work is converted', () => {
     const { open, release, connection, cards } = await setUp(t, browser)
     const old = await open(1)
     await old.evaluate('board.ready()')
+    // Without a copy, the next page gets a snapshot, which cannot prove that the work never arrived.
+    await hasCachedCopy(old)
     connection.set('silent')
     await work(old, "board.perform('add', ['Call'])", "append(1, ' Bob')")
     await closePage(old)

@@ -88,41 +88,50 @@ for (const [ending, end] of Object.entries(ENDINGS))
   })
 
 const isToken = (url) => String(url).includes('/token?')
+const INTERCEPTS = leftOut({ others: "only Chromium's driver intercepts requests" })
 
-it('a window follows a refused login, although its last token is still on the way', async (t) => {
-  const { session, page, open } = await setUp(t)
-  await page.route(isToken, (route) => route.abort())
-  await page.reload()
-  await page.waitForFunction("board.node && board.get().title === 'Plan'")
-  const held = new Promise((resolve) =>
-    page.route(isToken, async (route) => resolve([route, await route.fetch()]), { times: 1 }),
-  )
-  await page.evaluate('board.node.reconnect()')
-  const [route, response] = await held
-  await page.route(isToken, (route) => route.continue())
+it(
+  'a window follows a refused login, although its last token is still on the way',
+  INTERCEPTS,
+  async (t) => {
+    const { session, page, open } = await setUp(t)
+    await page.route(isToken, (route) => route.abort())
+    await page.reload()
+    await page.waitForFunction("board.node && board.get().title === 'Plan'")
+    const held = new Promise((resolve) =>
+      page.route(isToken, async (route) => resolve([route, await route.fetch()]), { times: 1 }),
+    )
+    await page.evaluate('board.node.reconnect()')
+    const [route, response] = await held
+    await page.route(isToken, (route) => route.continue())
 
-  session.user = 'bob'
-  const checked = page.waitForResponse((it) => it.status() === 403)
-  const other = await open()
-  await checked
-  await closePage(other)
-  await route.fulfill({ response })
-  await page.waitForFunction("board.status().denial === 'forbidden' && board.get().title === ''")
-})
+    session.user = 'bob'
+    const checked = page.waitForResponse((it) => it.status() === 403)
+    const other = await open()
+    await checked
+    await closePage(other)
+    await route.fulfill({ response })
+    await page.waitForFunction("board.status().denial === 'forbidden' && board.get().title === ''")
+  },
+)
 
 for (const user of ['dan', 'bob'])
-  it(`windows of Ann and of ${user} do not make each other ask for tokens forever`, async (t) => {
-    const { page, open } = await setUp(t)
-    let requests = 0
-    page.on('request', (request) => (requests += isToken(request.url())))
-    const other = await open()
-    await other.route(isToken, (route) => route.continue({ headers: { 'x-user': user } }))
-    await other.reload()
-    await other.waitForFunction('globalThis.board?.status().access')
-    // Each edit takes as long as a round of requests would.
-    for (let i = 0; i < 40; i++) await page.evaluate(`board.set('color', ${i}), board.settled()`)
-    assert.ok(requests <= 3, `${requests} requests`)
-  })
+  it(
+    `windows of Ann and of ${user} do not make each other ask for tokens forever`,
+    INTERCEPTS,
+    async (t) => {
+      const { page, open } = await setUp(t)
+      let requests = 0
+      page.on('request', (request) => (requests += isToken(request.url())))
+      const other = await open()
+      await other.route(isToken, (route) => route.continue({ headers: { 'x-user': user } }))
+      await other.reload()
+      await other.waitForFunction('globalThis.board?.status().access')
+      // Each edit takes as long as a round of requests would.
+      for (let i = 0; i < 40; i++) await page.evaluate(`board.set('color', ${i}), board.settled()`)
+      assert.ok(requests <= 3, `${requests} requests`)
+    },
+  )
 
 it("an earlier page's `set` is handed back if the value has changed, until dismissed", async (t) => {
   const { connection, carol, page, open, goOffline, saved } = await setUp(t)

@@ -163,14 +163,18 @@ it('the devtools say why the user has no access, or the engine cannot load', asy
     const page = await visit()
     await prepare?.(page)
     await page.evaluate(async () => {
-      addEventListener('error', (event) => event.preventDefault())
+      addEventListener('error', (event) => event.preventDefault(), { capture: true })
       const { devtools } = await import('/conflux-wasm/devtools.js')
       document.body.append(devtools(globalThis.createShared({ room: 'r' })))
     })
     await until(async () => (await textOfPanel(page, '.errors li')).length > 0)
     return `${await textOfPanel(page, '.errors li')}`
   }
-  const withoutEngine = (page) => page.route('**/sharedengine.js', (route) => route.abort())
+  const withoutEngine = (page) =>
+    page.evaluate(() => {
+      for (const name of ['compile', 'compileStreaming', 'instantiate', 'instantiateStreaming'])
+        WebAssembly[name] = () => Promise.reject(new Error('WebAssembly is disabled'))
+    })
   assert.match(await errorsWith(withoutEngine), /^CANNOT_LOAD /)
   assert.match(await errorsWith(), /^No access The user must log in/)
 })
