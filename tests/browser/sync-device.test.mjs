@@ -334,7 +334,9 @@ it("a logout clears the store's rooms in a page that has not connected", async (
 })
 
 it('docs/life-of-a-change.md: a logout resets the store, and empties the copies of all rooms', async (t) => {
-  const { code } = (await snippets('docs/life-of-a-change.md')).find(({ code }) => code.includes('signOut'))
+  const { code } = (await snippets('docs/life-of-a-change.md')).find(({ code }) =>
+    code.includes('signOut'),
+  )
   const [room, other] = ['recipe', 'recipe-other']
   const device = await newDevice(t, room)
   const page = await work(device, "add('private')")

@@ -58,7 +58,9 @@ for (const offline of [undefined, 'named']) {
 }
 
 it("docs/life-of-a-change.md: Bob does not send Ann's work", async (t) => {
-  const { code } = (await snippets('docs/life-of-a-change.md')).find(({ code }) => code.includes('signOut'))
+  const { code } = (await snippets('docs/life-of-a-change.md')).find(({ code }) =>
+    code.includes('signOut'),
+  )
   const signOut = `(async ({ logout }, fetch) => {
     ${code.replace(/^import .*|^export /gm, '')}
     await signOut()
