@@ -6,7 +6,7 @@ import { after, describe, it } from 'node:test'
 import { eventually as until } from '../relay/support.mjs'
 import { hasCachedCopy } from './cached-copy.mjs'
 import { FAILS, MILK, appOf, finish, setUp, work } from './migrated-app.mjs'
-import { closePage, eventually, launch } from './support.mjs'
+import { closePage, engine, eventually, launch } from './support.mjs'
 
 const browser = await launch()
 after(() => browser.close())
@@ -58,8 +58,8 @@ describe('unsent work is converted', () => {
     const { open, release, connection, cards } = await setUp(t, browser)
     const old = await open(1)
     await old.evaluate('board.ready()')
-    // Without a copy, the next page gets a snapshot, which cannot prove that the work never arrived.
-    await hasCachedCopy(old)
+    // If WebKit's page closes before it has a copy, the work is handed back as unconfirmed.
+    if (engine === 'webkit') await hasCachedCopy(old)
     connection.set('silent')
     await work(old, "board.perform('add', ['Call'])", "append(1, ' Bob')")
     await closePage(old)

@@ -88,7 +88,7 @@ for (const [ending, end] of Object.entries(ENDINGS))
   })
 
 const isToken = (url) => String(url).includes('/token?')
-const INTERCEPTS = leftOut({ others: "only Chromium's driver intercepts requests" })
+const INTERCEPTS = leftOut({ webkit: 'its driver cannot intercept requests' })
 
 it(
   'a window follows a refused login, although its last token is still on the way',
