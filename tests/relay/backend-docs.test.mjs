@@ -340,8 +340,8 @@ it(
       rows.map((row) => row.split('|')).map(([room, state]) => [room, state && JSON.parse(state)]),
       [
         ['doc-gone', ''],
-        ['doc-new', { todos: [added] }],
-        ['doc-old', { todos: [imported, added] }],
+        ['doc-new', { todos: [added], notes: '' }],
+        ['doc-old', { todos: [imported, added], notes: '' }],
       ],
     )
   },
