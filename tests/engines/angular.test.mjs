@@ -61,6 +61,13 @@ const startGuide = async (t, polyfills) => {
   return `http://127.0.0.1:${port}`
 }
 
+/** As on a busy page, the user can then type between a navigation and its change detection. */
+const delayRendering = () => {
+  const { setTimeout, requestAnimationFrame } = globalThis
+  globalThis.setTimeout = (callback, ms, ...args) => setTimeout(callback, ms || 400, ...args)
+  globalThis.requestAnimationFrame = (callback) => setTimeout(requestAnimationFrame, 400, callback)
+}
+
 const useNotes = async (t, origin) => {
   const warnings = []
   const visit = async (address) => {
@@ -74,6 +81,7 @@ const useNotes = async (t, origin) => {
   await ann.getByLabel('Title').fill('Shopping')
   await has(bob, 'input', 'Shopping')
   await bob.getByText('Add a note').click()
+  await ann.evaluate(delayRendering)
   await ann.getByText('Empty note').click()
   await ann.getByLabel('Note').pressSequentially('milk')
   await bob.getByText('milk').waitFor()
