@@ -71,6 +71,8 @@ const editTogether = async (t, browser, site) => {
   const [, html] = await fetchIn(bob, url)
   assert.match(html, /value="Plans".*checked="".*<strong>on Friday<\/strong> &lt;i&gt;/)
 
+  assert.match(html, /<input class="title"[^>]* readonly=/i, 'hydration would erase typing')
+
   await bob.click('button:text("Publish")')
   await bob.waitForSelector('text=only your own documents')
   await ann.click('button:text("Publish")')

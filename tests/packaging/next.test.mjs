@@ -188,6 +188,8 @@ it('docs/nextjs.md adds a room to an app without a `type`', async (t) => {
   }
   const [ann, bob] = [await open('ann'), await open('bob')]
   for (const page of [ann, bob]) await page.locator('[part~=avatar]').nth(1).waitFor()
+  const html = await (await fetch(`http://127.0.0.1:${port}/`)).text()
+  assert.match(html, /<input[^>]* readonly=/i, 'hydration would erase typing')
   await ann.fill('input', 'Plans')
   await bob.click('text=0 likes')
   await ann.waitForSelector('text=1 likes')

@@ -10,7 +10,7 @@ import {
 } from 'conflux-wasm/react'
 import { createShared } from 'conflux-wasm/shared'
 import { textRef } from 'conflux-wasm/text'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { publish } from '@/app/actions'
 import type { User } from '@/lib/session'
 import { type Doc, rules } from '@/rooms/document'
@@ -21,6 +21,9 @@ type Props = { room: string; url: string; user: User; first: FirstView<Doc> }
 
 export function Document({ room, url, user, first }: Props) {
   const [problem, setProblem] = useState<string>()
+  // The title is bound during hydration, which would erase earlier typing.
+  const [isHydrated, setHydrated] = useState(false)
+  useEffect(() => setHydrated(true), [])
   const shared = useDocument(
     () =>
       createShared({
@@ -55,6 +58,7 @@ export function Document({ room, url, user, first }: Props) {
         aria-label="Title"
         placeholder="Untitled"
         maxLength={100}
+        readOnly={!isHydrated}
         defaultValue={first.state.title}
         ref={textRef(doc, 'title')}
       />
