@@ -211,6 +211,7 @@ impl History {
                 }
             }
             (_, Outcome::Failed(failure)) => match failure.code.as_str() {
+                VALUE if failure.message == conflux::store::Failure::WITHHELD => Answer::Refused,
                 VALUE => Answer::Value(failure.message.parse().expect("a value")),
                 "TIMEOUT" | "CLOSED" | "OUTCOME_UNKNOWN" => Answer::Unknown,
                 "DIVERGED" | "MIGRATION_FAILED" => Answer::Unknown,

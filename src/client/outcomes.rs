@@ -245,6 +245,11 @@ impl Client {
         {
             outcome = Outcome::Failed(failure.clone());
         }
+        if let (Outcome::Failed(failure), Some(reason)) = (&mut outcome, pending.reason.take())
+            && failure.code == reason.code
+        {
+            *failure = reason;
+        }
         pending.outcome.get_or_insert((outcome, position));
     }
 

@@ -19,6 +19,8 @@ pub(super) struct Pending {
     /// The perform must not run any more, but it may have run already: it is settled when that is
     /// known, with this failure if it has not.
     pub(super) withdrawn: Option<Failure>,
+    /// Why a server has rejected it, in case the log tells that first ([`Failure::WITHHELD`]).
+    pub(super) reason: Option<Failure>,
     /// When the perform times out.
     pub(super) deadline: Option<Time>,
     /// The outcome, and what this node must have applied before it settles the perform: the term is
@@ -162,6 +164,7 @@ impl Performs {
             key,
             timed_out: false,
             withdrawn: None,
+            reason: None,
             deadline,
             outcome: None,
         });

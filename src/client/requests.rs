@@ -6,7 +6,9 @@ use super::upload::{Cursor, Limits};
 use super::{Client, Outcome};
 use crate::order::{NEXT_JUDGE, Order};
 use crate::raft::{BULK_BYTES, Index, Log, NodeId, Position, Time};
-use crate::store::{self, Body, CallName, Failure, Message, Readiness, Recorded, Seq, Sessions};
+use crate::store::{
+    self, Body, CallName, Failure, Message, Readiness, Recorded, Seq, Sessions, Verdict,
+};
 
 /// How many performs may be sent and without an outcome. The leader keeps a result for each.
 const MAX_UNDECIDED: u64 = 4096;
@@ -303,6 +305,18 @@ impl Client {
             if is_done && self.leader == Some((from, message.term)) {
                 mine.suspicion.note_done();
             }
+        }
+        if is_current
+            && named.id == 0
+            && let Body::Verdicts { verdicts, .. } = message.body
+        {
+            for (seq, _, verdict) in verdicts {
+                if let (Some(it), Verdict::Failed(failure)) = (mine.performs.get_mut(seq), verdict)
+                {
+                    it.reason = Some(failure);
+                }
+            }
+            return None;
         }
         // The answer to an early perform arrives before the entry that opens the session.
         if !is_current || mine.id().is_some_and(|id| id != named.id) {

@@ -2,8 +2,9 @@
 
 use super::{Below, Node, Output, Packet};
 use crate::client::Client;
+use crate::order::Order;
 use crate::raft::{self, NodeId, Raft, Time};
-use crate::store::{Call, Readiness, Step};
+use crate::store::{Call, Message, Readiness, Step};
 
 impl<S: Clone + PartialEq> Node<S> {
     /// Tells the client who leads, and how the state here stands to what it waits for.
@@ -148,7 +149,7 @@ impl<S: Clone + PartialEq> Node<S> {
         out: &mut Output<S>,
     ) -> bool {
         let Some(order) = self.below.as_ref().map(Below::order) else { return false };
-        let mine = match &mut client {
+        let mut messages = match &mut client {
             Some(client) => {
                 let (store, can_judge) = (&self.store, self.store.leader_can_judge(order));
                 let mut messages =
@@ -159,11 +160,23 @@ impl<S: Clone + PartialEq> Node<S> {
             }
             None => Vec::new(),
         };
-        let own = order.id();
+        messages.extend(self.store.take_messages(now, order));
+        self.post(now, messages, client, out)
+    }
+
+    /// Sends these messages, like [`Self::deliver`].
+    pub(super) fn post(
+        &mut self,
+        now: Time,
+        messages: Vec<(NodeId, Message)>,
+        mut client: Option<&mut Client>,
+        out: &mut Output<S>,
+    ) -> bool {
+        let own = self.order().map(Order::id);
         let mut any_to_self = false;
-        for (to, message) in mine.into_iter().chain(self.store.take_messages(now, order)) {
-            if to == own {
-                self.hear(now, (own, self.store.version()), message, client.as_deref_mut());
+        for (to, message) in messages {
+            if Some(to) == own {
+                self.hear(now, (to, self.store.version()), message, client.as_deref_mut());
                 any_to_self = true;
             } else {
                 out.send.push((to, Packet::Store(message)));

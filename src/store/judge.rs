@@ -6,6 +6,9 @@
 //! this node's leadership has been confirmed since. Otherwise a deposed leader could report a state
 //! that never was.
 //!
+//! A server keeps the messages of its rejections out of the log. It sends each one ahead to its
+//! client, which uses it if the log is the first to tell the outcome.
+//!
 //! A perform that timed out at its client is sent on as a request without a method. The verdict on
 //! it is its outcome. It takes no entry, because a perform counts only in the term for which it
 //! was sent.
@@ -189,6 +192,8 @@ pub(super) struct Judge {
     absent: SortedMap<SessionId, Time>,
     /// Messages to send, each with the receiver.
     out: Vec<(NodeId, Body)>,
+    /// Those that must leave before the next method runs, so that they arrive before its entry.
+    reasons: Vec<(NodeId, Body)>,
     max_message_bytes: usize,
     is_service: bool,
 }
@@ -201,6 +206,10 @@ impl Judge {
 
     pub(super) fn take_messages(&mut self) -> Vec<(NodeId, Body)> {
         std::mem::take(&mut self.out)
+    }
+
+    pub(super) fn take_reasons(&mut self) -> Vec<(NodeId, Body)> {
+        std::mem::take(&mut self.reasons)
     }
 
     pub(super) fn take_job(&mut self, now: Time) -> Option<Job> {
@@ -458,6 +467,11 @@ impl Judge {
             self.out.push((active.client, Body::Verdicts { session, verdicts }));
         }
         if let Some(active) = self.active_sessions.0.get_mut(&session) {
+            if self.is_service && matches!(verdict, Verdict::Failed(_)) {
+                let session = SessionRef { id: 0, nonce: active.nonce };
+                let verdicts = vec![(seq, 0, verdict.clone())];
+                self.reasons.push((active.client, Body::Verdicts { session, verdicts }));
+            }
             active.verdicts.insert(seq, PendingVerdict { verdict, index, released: false });
             self.unconfirmed.push(Unconfirmed::Verdict(session, seq));
             self.unconfirmed_index = self.unconfirmed_index.max(index);
@@ -477,11 +491,14 @@ impl Judge {
         if made(Mistake::VerdictJudgedAgain) {
             return (active.ack, Vec::new());
         }
-        let verdicts = active
-            .verdicts
-            .iter_from(&recorded)
-            .take_while(|(s, _)| **s < seq)
-            .map(|(s, pending)| (*s, pending.verdict.clone()));
+        let verdicts = active.verdicts.iter_from(&recorded).take_while(|(s, _)| **s < seq).map(
+            |(s, pending)| match &pending.verdict {
+                Verdict::Failed(Failure { code, .. }) if self.is_service => {
+                    (*s, Verdict::Failed(Failure::new(code, Failure::WITHHELD)))
+                }
+                verdict => (*s, verdict.clone()),
+            },
+        );
         (active.ack, verdicts.collect())
     }
 

@@ -32,6 +32,9 @@ impl Failure {
     /// The longest message that is kept, in bytes; longer ones are cut.
     const MAX_MESSAGE: usize = 4096;
 
+    /// What a server's log has instead of a rejection's message, because all users can read the log.
+    pub const WITHHELD: &str = "the server refused this, and its reason did not arrive";
+
     /// A failure from its parts.
     pub fn new(code: &str, message: impl Into<String>) -> Self {
         let mut message = message.into();

@@ -94,7 +94,8 @@ pub enum Body {
     /// From the leader: these performs ended without an action. The client settles each of them
     /// when it has applied everything up to the verdict's index, which is committed.
     Verdicts {
-        /// The client's session.
+        /// The client's session. With the id 0, the verdicts are not certain yet: they only provide
+        /// the messages that the log will lack ([`super::Failure::WITHHELD`]).
         session: SessionRef,
         /// For each perform: its number, the index and the verdict.
         verdicts: Vec<(Seq, Index, Verdict)>,

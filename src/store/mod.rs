@@ -422,6 +422,14 @@ impl<S: Clone + PartialEq> Store<S> {
         std::mem::take(&mut self.outbox)
     }
 
+    /// The messages of new rejections. They must be sent before user code is called again.
+    #[must_use]
+    pub fn take_reasons(&mut self) -> Vec<(NodeId, Message)> {
+        let Some(Leader { term, judge, .. }) = &mut self.leader else { return Vec::new() };
+        let message = |(to, body)| (to, Message { term: *term, body });
+        judge.take_reasons().into_iter().map(message).collect()
+    }
+
     /// What this node answers as the leader.
     fn take_answers(&mut self) {
         let Some(Leader { term, judge, .. }) = &mut self.leader else { return };

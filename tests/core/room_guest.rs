@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::common::node_rig::{action, encode};
 use crate::common::room_rig::{Guest, ME, MINE, founded};
+use conflux::client::Outcome;
 use conflux::node::{Durability, Input, Node, Packet};
 use conflux::order::Order;
 use conflux::raft::{Blob, Saved, Time};
@@ -309,6 +310,30 @@ fn a_guest_does_not_take_another_ones_session_for_its_own_after_a_backup_was_res
     guest.hear(FromRelay::Chunk(Chunk { at, number: 0, count: 1, data }));
     assert_eq!(guest.outcomes(), [(1, "OUTCOME_UNKNOWN".to_string())]);
     assert_eq!(guest.client.session(), None);
+}
+
+#[test]
+fn a_rejection_in_the_log_gets_the_message_that_its_judge_has_sent_ahead() {
+    let failed = |code, message| store::Verdict::Failed(store::Failure::new(code, message));
+    let message_after = |from, code| {
+        let mut guest = Guest::new(1);
+        guest.open_session();
+        guest.perform(2);
+        let session = store::SessionRef { id: 0, ..guest.client.session_ref().expect("open") };
+        let body = store::Body::Verdicts { session, verdicts: vec![(1, 0, failed(code, "why"))] };
+        let packet = Packet::Store(store::Message { term: 1, body });
+        guest.handle(Input::Receive { from, version: 1, packet });
+        assert_eq!(guest.outcomes(), [], "the rejection is not certain yet");
+        let (verdicts, action) = (vec![(1, failed("NO", store::Failure::WITHHELD))], "x".into());
+        let command = Command::Action { version: 1, session: 3, seq: 2, ack: 1, verdicts, action };
+        guest.append([encode(&command)]);
+        assert_eq!(guest.outcomes(), [(1, "NO".into()), (2, "settled".into())]);
+        let Outcome::Failed(failure) = &guest.settled[0].outcome else { unreachable!() };
+        failure.message.clone()
+    };
+    assert_eq!(message_after(9, "NO"), "why");
+    assert_eq!(message_after(8, "NO"), store::Failure::WITHHELD, "8 is not the judge");
+    assert_eq!(message_after(9, "OTHER"), store::Failure::WITHHELD, "another rejection");
 }
 
 #[test]

@@ -34,6 +34,23 @@ const restartable = async (t) => {
   return { site: `http://127.0.0.1:${port}`, data, restart }
 }
 
+/** A user whose `marks()` are the words such as `A-MARK` in all that their socket has received. */
+const eavesdropper = (t, site, sub) => {
+  let received = ''
+  class Socket extends WebSocket {
+    constructor(url) {
+      super(url)
+      const read = readFlow((block) => (received += block))
+      this.on('message', (data, isBinary) => {
+        received += Buffer.from(data)
+        if (isBinary) read(Buffer.from(data))
+      })
+    }
+  }
+  const marks = () => [...new Set(received.match(/(SEALED|PUBLIC|FIRST|SECOND)-MARK/g))]
+  return Object.assign(visitor(t, site, sub, { WebSocket: Socket }, { reduce }), { marks })
+}
+
 const postView = async (site, token, room = 'r') => {
   const headers = token ? { authorization: `Bearer ${token}` } : {}
   const url = `${site}/conflux/api/rooms/-/view?name=${room}`
@@ -79,24 +96,37 @@ describe('a server', () => {
 
   it("sends a method's arguments to no other user", async (t) => {
     const { site } = await listening(t, app)
-    let received = ''
-    class Socket extends WebSocket {
-      constructor(url) {
-        super(url)
-        const read = readFlow((block) => (received += block))
-        this.on('message', (data, isBinary) => {
-          received += Buffer.from(data)
-          if (isBinary) read(Buffer.from(data))
-        })
-      }
-    }
-    const bob = visitor(t, site, 'bob', { WebSocket: Socket }, { reduce })
+    const bob = eavesdropper(t, site, 'bob')
     await bob.ready
     const ann = user(t, site, 'ann')
     await ann.perform('hide', ['SEALED-MARK'])
     await ann.perform('set', [{ shown: 'PUBLIC-MARK' }])
     await bob.read()
-    assert.deepEqual([...new Set(received.match(/(SEALED|PUBLIC)-MARK/g))], ['PUBLIC-MARK'])
+    assert.deepEqual(bob.marks(), ['PUBLIC-MARK'])
+  })
+
+  it("sends a method's error message only to its caller", async (t) => {
+    const refuse = (reason) => Object.assign(new Error(reason), { code: 'NO' })
+    const server = await listening(t, { ...app, methods: { ...methods, refuse } })
+    const bob = eavesdropper(t, server.site, 'bob')
+    await bob.ready
+    const ann = user(t, server.site, 'ann')
+    const callers = [(...call) => ann.perform(...call), (...call) => server.perform('r', ...call)]
+    for (const perform of [...callers, ...callers]) {
+      // The entry of the last call records that the others were rejected.
+      const [first, second] = await Promise.allSettled([
+        perform('refuse', ['FIRST-MARK']),
+        perform('refuse', ['SECOND-MARK']),
+        perform('set', [{ shown: 'PUBLIC-MARK' }]),
+      ])
+      assert.deepEqual(
+        [first, second].map(({ reason }) => `${reason.code} ${reason.message}`),
+        ['NO FIRST-MARK', 'NO SECOND-MARK'],
+      )
+    }
+    const later = eavesdropper(t, server.site, 'cy')
+    await Promise.all([bob.read(), later.read()])
+    assert.deepEqual([bob.marks(), later.marks()], [['PUBLIC-MARK'], ['PUBLIC-MARK']])
   })
 
   it('opens a value in the stored format', async (t) => {
