@@ -231,8 +231,10 @@ impl<S: Clone + PartialEq> Node<S> {
         if !may_wait || !self.calling {
             self.look_after(now, hurry, client.as_deref_mut(), &mut out);
         }
-        let reasons = self.store.take_reasons();
-        self.post(now, reasons, client, &mut out);
+        if self.store.config().serves() {
+            let reasons = self.store.take_reasons();
+            self.post(now, reasons, client, &mut out);
+        }
         out.events.extend(self.store.take_faults().into_iter().map(Event::Fault));
         out.events.extend(self.store.take_notices().into_iter().map(Event::Store));
         out

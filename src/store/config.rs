@@ -32,8 +32,8 @@ pub struct Config {
     pub waits_for_copy: bool,
     /// The node may be a page that stays open while the app changes ([`super::Notice::OtherBuild`]).
     pub can_reload: bool,
-    /// The node is a server's. It reports its verdicts, sends fewer receipts, delays idle clients'
-    /// acknowledgements, and migrates no state just to display it.
+    /// The node is a server's. It reports its verdicts and keeps their messages out of the log, sends
+    /// fewer receipts, delays idle clients' acknowledgements, and migrates no state just to display it.
     pub is_service: bool,
     /// The log is compacted when it has grown by this many bytes, or by the size of the last
     /// snapshot if that is more.
@@ -74,7 +74,15 @@ impl Default for Config {
     }
 }
 
+/// Whether this build can be a server's. Browsers download a module without that code.
+pub(crate) const CAN_SERVE: bool = !cfg!(feature = "js") || cfg!(feature = "memory-room");
+
 impl Config {
+    /// [`Self::is_service`], in a form that lets the compiler remove a server's code.
+    pub(crate) fn serves(&self) -> bool {
+        CAN_SERVE && self.is_service
+    }
+
     /// The default of `max_action_bytes`. It leaves room for the paths and keys of 4 MiB of data.
     pub const ACTION_BYTES: u32 = 6 << 20;
     /// A server's `changes_after`.

@@ -13,7 +13,7 @@ impl<S: Clone + PartialEq> Store<S> {
     pub fn migrate_locally(&mut self, order: &dyn Order) -> Option<Step<S>> {
         let from = self.release().filter(|_| self.relation() == Relation::Ahead)?;
         let local = &mut self.releases.local;
-        if local.at == self.replica.meta.changed || self.config.is_service {
+        if local.at == self.replica.meta.changed || self.config.serves() {
             return None;
         }
         local.is_active = true;

@@ -102,7 +102,7 @@ impl<S: Clone + PartialEq> Store<S> {
             self.replica.meta.open_check.is_some() || self.replica.meta.check <= self.rest.urgent;
         let is_saving = self.unsaved.as_ref().is_some_and(|it| it.right.is_some());
         // The relay would take an entry that follows a service's last report for unfinished work.
-        let judge = self.leader.as_ref().filter(|_| self.config.is_service);
+        let judge = self.leader.as_ref().filter(|_| self.config.serves());
         let is_acknowledging = judge.is_some_and(|it| self.replica.applied < it.acknowledged);
         is_acknowledging || self.is_urgent(order) && (is_saving || is_checking && may_commit)
     }

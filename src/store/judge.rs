@@ -19,7 +19,7 @@
 use std::collections::VecDeque;
 use std::ops::RangeInclusive;
 
-use super::config::Config;
+use super::config::{CAN_SERVE, Config};
 use super::machine::Failure;
 use super::message::{Body, Request};
 use super::sessions::{MAX_SEQ, Seq, Session, SessionId, SessionRef, Sessions, Verdict};
@@ -204,6 +204,11 @@ impl Judge {
         Self { max_message_bytes, is_service, ..Self::default() }
     }
 
+    /// See [`Config::serves`].
+    fn serves(&self) -> bool {
+        CAN_SERVE && self.is_service
+    }
+
     pub(super) fn take_messages(&mut self) -> Vec<(NodeId, Body)> {
         std::mem::take(&mut self.out)
     }
@@ -213,7 +218,7 @@ impl Judge {
     }
 
     pub(super) fn take_job(&mut self, now: Time) -> Option<Job> {
-        if self.is_service && self.running_since.is_some_and(|since| now >= since + LONGEST_RUN) {
+        if self.serves() && self.running_since.is_some_and(|since| now >= since + LONGEST_RUN) {
             self.paused_until = now + PAUSE;
         }
         let job = if now < self.paused_until { None } else { self.queue.pop_front() };
@@ -312,6 +317,7 @@ impl Judge {
         (ack, first): (Seq, Seq),
         requests: Vec<Request>,
     ) {
+        let serves = self.serves();
         let Some(active) = self.active_sessions.activate(sessions, from, session, ack) else {
             return;
         };
@@ -329,7 +335,7 @@ impl Judge {
         // acknowledgement lags by one in a series, because its journal must store the outcome first.
         let is_small = matches!(&requests[..], [only] if only.args.len() <= SMALL_REQUEST);
         let is_alone = first == active.next && first.saturating_sub(ack) <= 1;
-        let needs_receipt = !(self.is_service && is_small && is_alone);
+        let needs_receipt = !(serves && is_small && is_alone);
         for (seq, request) in (first..).zip(requests) {
             if seq == active.next && (is_compatible || request.method.is_none()) {
                 active.next += 1;
@@ -466,8 +472,9 @@ impl Judge {
             let session = SessionRef { id: session, nonce: active.nonce };
             self.out.push((active.client, Body::Verdicts { session, verdicts }));
         }
+        let is_withheld = self.serves() && matches!(verdict, Verdict::Failed(_));
         if let Some(active) = self.active_sessions.0.get_mut(&session) {
-            if self.is_service && matches!(verdict, Verdict::Failed(_)) {
+            if is_withheld {
                 let session = SessionRef { id: 0, nonce: active.nonce };
                 let verdicts = vec![(seq, 0, verdict.clone())];
                 self.reasons.push((active.client, Body::Verdicts { session, verdicts }));
@@ -493,7 +500,7 @@ impl Judge {
         }
         let verdicts = active.verdicts.iter_from(&recorded).take_while(|(s, _)| **s < seq).map(
             |(s, pending)| match &pending.verdict {
-                Verdict::Failed(Failure { code, .. }) if self.is_service => {
+                Verdict::Failed(Failure { code, .. }) if self.serves() => {
                     (*s, Verdict::Failed(Failure::new(code, Failure::WITHHELD)))
                 }
                 verdict => (*s, verdict.clone()),

@@ -199,7 +199,7 @@ impl<S: Clone + PartialEq> Store<S> {
         for (session, ack) in acknowledged.into_iter().flatten() {
             self.stage_unreduced(order, Command::Acknowledge { session, ack });
         }
-        if !self.config.is_service || self.rest.is_closing {
+        if !self.config.serves() || self.rest.is_closing {
             self.stage_idle_acknowledgements(order);
         }
     }
@@ -364,7 +364,7 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 
     fn report(&mut self, order: &dyn Order, job: &Job, failure: Option<&Failure>) {
-        if self.config.is_service {
+        if self.config.serves() {
             let (by, id) = self.identify(order, job);
             let (method, claims) = (job.method().into(), by.claims.unwrap_or_default());
             self.notices.push(Notice::Judged { method, claims, id, failure: failure.cloned() });

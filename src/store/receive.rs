@@ -100,7 +100,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 // An outdated page has forgotten its stored performs, and the next page needs their
                 // session.
                 if sessions.find(session).is_some() && (is_compatible || !session.returns()) {
-                    if self.config.is_service { left } else { close_requests }.push(session);
+                    if self.config.serves() { left } else { close_requests }.push(session);
                 }
             }
             Body::Perform { session, ack, first, requests } => {

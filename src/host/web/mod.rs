@@ -473,7 +473,7 @@ impl WebHost {
     /// Shows a server the method that is to run next. Returns whether the call must wait.
     fn hands_over(&self, call: &Call<State>) -> bool {
         let Call::Judge { method, args, by, id } = call else { return false };
-        if !cfg!(feature = "memory-room") || !self.core().settings().store.is_service {
+        if !self.core().settings().store.serves() {
             return false;
         }
         // Other bytes fail without a call of the shell.
