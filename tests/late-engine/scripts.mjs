@@ -108,5 +108,7 @@ export const play = async (world, options, script, { loadsAfter = 0, isOnline })
       steps.push({ [direction]: board.get() })
     }
   await board.close()
+  // A conflict is reported with its commit, which precedes earlier refusals that arrive in the same turn.
+  rejected.sort((a, b) => a.code.localeCompare(b.code))
   return { shown, saved, steps, rejected }
 }
