@@ -4,7 +4,8 @@ import path from 'node:path'
 import { it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
-import { imported, packageDir, startRelay } from '../node/support.mjs'
+import { imported, packageDir, reduce, startRelay } from '../node/support.mjs'
+import { listening, methods } from '../relay/app-server.mjs'
 import { previous } from './previous.mjs'
 
 const current = { name: 'current', packageDir, conflux: imported }
@@ -40,3 +41,18 @@ for (const builds of [
     const state = { title: 'Plan', calls: [['a', null]] }
     assert.deepEqual([judge.get(), page.get(), rejected], [state, state, ['Not that title']])
   })
+
+it("the previous release gets a rejection's code, although the log lacks its message", async (t) => {
+  const refuse = () => Object.assign(new Error('Not that'), { code: 'NO' })
+  const { site } = await listening(t, { methods: { ...methods, refuse } })
+  const channel = { room: 'r', url: `${site}/conflux`, headers: { cookie: 'ann' }, WebSocket }
+  const [page, errors] = [previous.conflux({ channel, methods: {}, reduce }), []]
+  t.after(() => page.close())
+  page.on('error', (error) => errors.push(error))
+  for (const value of ['a', 'b']) {
+    const calls = [page.perform('refuse', []), page.perform('append', [value])]
+    const [refused, appended] = await Promise.allSettled(calls)
+    assert.deepEqual([refused.reason?.code, appended.value], ['NO', value])
+  }
+  assert.deepEqual([page.getState(), errors], [['a', 'b'], []])
+})
