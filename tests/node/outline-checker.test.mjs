@@ -16,12 +16,17 @@ import { settle } from './stores.mjs'
 
 const { CONFLUX_SEED = 1, CONFLUX_SEEDS = 8 } = process.env
 
-/** A `local` value must stay for as long as its item is in the page. */
+/**
+ * A `local` value must stay for as long as its item is in the page. An item that leaves and comes back
+ * has the default, or the value that it left with.
+ */
 const watchLocalValues = (page) => {
-  const [closed, faults] = [new Set(), []]
+  const [closed, leftClosed, faults] = [new Set(), new Set(), []]
   page.subscribe(() => {
     const all = placesOf(page.get().items).map(({ item }) => item)
-    for (const id of closed) if (!all.some((it) => it.id === id)) closed.delete(id)
+    for (const id of closed)
+      if (!all.some((it) => it.id === id) && closed.delete(id)) leftClosed.add(id)
+    for (const { id, isOpen } of all) if (leftClosed.delete(id) && !isOpen) closed.add(id)
     for (const { id, isOpen } of all) if (isOpen === closed.has(id)) faults.push(id)
   })
   return { faults, toggle: ({ id, isOpen }) => closed[isOpen ? 'delete' : 'add'](id) }
