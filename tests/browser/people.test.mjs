@@ -137,12 +137,12 @@ it('a cursor stays on its content through layout, scrolling and zoom, and leaves
 it('a second finger neither moves a cursor nor takes it away', async (t) => {
   const [ann, bob] = await openTwo(t)
   const touch = (type, isPrimary, offset) =>
-    ann.evaluate(`{
+    ann.evaluate(`(() => {
       const main = document.querySelector('main')
       const { x, y } = main.getBoundingClientRect()
       const at = { clientX: x + ${offset}, clientY: y + ${offset} }
       main.dispatchEvent(new PointerEvent('${type}', { pointerType: 'touch', isPrimary: ${isPrimary}, ...at }))
-    }`)
+    })()`)
   await touch('pointerdown', true, 50)
   await pointsAt(bob, 'main', [50, 50])
   for (const type of ['pointerdown', 'pointermove', 'pointerleave']) await touch(type, false, 200)
