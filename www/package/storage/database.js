@@ -1,7 +1,7 @@
 // A database of the browser (IndexedDB) that may fail, or not answer. Everything that is asked of
 // one goes through here.
 import { backoff } from '../common/backoff.js'
-import { isWebKit, unfinishedWrites, untilShown } from './webkit.js'
+import { commitsLate, unfinishedWrites, untilShown } from './late-commits.js'
 
 /**
  * After so many seconds without an answer the user is told, and after so many the request has
@@ -184,7 +184,7 @@ export class Database {
    * requests that `body` returns.
    *
    * An uncommitted transaction waits for its page, so a frozen page would block all others, even by
-   * reading. It is therefore committed as soon as `body` returns (but see webkit.js).
+   * reading. It is therefore committed as soon as `body` returns (but see late-commits.js).
    * `update` delays that: it gets the results, may write, and returns the final result.
    * @param {IDBTransactionMode} mode
    * @param {(stores: IDBObjectStore[]) => IDBRequest | IDBRequest[] | void} body
@@ -195,7 +195,7 @@ export class Database {
    * @returns {Promise<any>}
    */
   run(mode, body, { update, tries } = {}) {
-    const commitsEarly = mode === 'readonly' || !isWebKit
+    const commitsEarly = mode === 'readonly' || !commitsLate
     return this.retry(async () => {
       const db = await this.#open()
       if (!commitsEarly && untilShown) await untilShown

@@ -81,6 +81,7 @@ const IN_ALL_ENGINES: &[&str] = &[
     "browser/fields.",
     "browser/user.",
     "browser/cdn.",
+    "browser/transactions.",
     "site/playground.",
 ];
 /// These also run in Firefox and WebKit, but only once, because each opens hundreds of pages.

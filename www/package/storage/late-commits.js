@@ -1,8 +1,9 @@
-// Keeps IndexedDB writes atomic in WebKit. If a page leaves after `commit()`, WebKit commits the
-// transaction's deletions and drops its new records. Without that call, a page in the back/forward
-// cache blocks the database. So writes commit by themselves, and a page that leaves aborts them.
+// Keeps IndexedDB writes atomic where `commit()` does not. If a page leaves after that call, WebKit
+// commits the transaction's deletions and drops its new records. Firefox commits despite a failed
+// request, unless that is the last one. Without the call, a page in the back/forward cache blocks
+// the database. So writes commit by themselves, and a page that leaves aborts them.
 
-export const isWebKit = /AppleWebKit(?!.*Chrome\/)/.test(globalThis.navigator?.userAgent)
+export const commitsLate = /AppleWebKit(?!.*Chrome\/)|Firefox/.test(globalThis.navigator?.userAgent)
 
 /** @type {Set<{ abort(): void }>} */
 export const unfinishedWrites = new Set()
@@ -26,4 +27,4 @@ const abortWrites = () => {
   }
 }
 
-if (isWebKit) globalThis.addEventListener?.('pagehide', abortWrites)
+if (commitsLate) globalThis.addEventListener?.('pagehide', abortWrites)
