@@ -10,8 +10,8 @@ const origin = await serve({ after }, path.join(import.meta.dirname, '../../www/
 const browser = await launch()
 after(() => browser.close())
 
-const inPage = async (t, run) =>
-  (await openPage(await openContext(t, browser), origin)).evaluate(run)
+const inPage = async (t, run, argument) =>
+  (await openPage(await openContext(t, browser), origin)).evaluate(run, argument)
 
 it('a failed request undoes those before and after it', async (t) => {
   const outcome = await inPage(t, async () => {
@@ -44,18 +44,20 @@ it('a stalled page cannot replace a journal that another has continued', async (
   assert.deepEqual(outcome, [true, [1, 2]])
 })
 
-it('a stalled tab cannot write its snapshot over a node that another has taken', async (t) => {
-  const outcome = await inPage(t, async () => {
-    const { NodeStore } = await import('/storage/nodes.js')
-    const [stalled, owner] = [new NodeStore('n', 'relaxed'), new NodeStore('n', 'relaxed')]
-    await stalled.create(['incarnation'])
-    await stalled.write(1, { entries: Uint8Array.of(1) })
-    const { epoch } = await owner.load()
-    await owner.write(epoch, { entries: Uint8Array.of(2) })
-    const result = await stalled.write(1, { snapshot: Uint8Array.of(1) })
-    const { snapshot, log } = await owner.read()
-    const entries = log.filter((it) => it instanceof Uint8Array).flatMap((it) => [...it])
-    return { result, hasSnapshot: Boolean(snapshot), entries }
+for (const part of ['snapshot', 'entries'])
+  it(`a stalled tab cannot write its ${part} to a node that another has taken`, async (t) => {
+    const write = async (part) => {
+      const { NodeStore } = await import('/storage/nodes.js')
+      const [stalled, owner] = [new NodeStore('n', 'relaxed'), new NodeStore('n', 'relaxed')]
+      await stalled.create(['incarnation'])
+      await stalled.write(1, { entries: Uint8Array.of(1) })
+      const { epoch } = await owner.load()
+      await owner.write(epoch, { entries: Uint8Array.of(2) })
+      const result = await stalled.write(1, { [part]: Uint8Array.of(9) })
+      const { snapshot, log } = await owner.read()
+      const entries = log.filter((it) => it instanceof Uint8Array).flatMap((it) => [...it])
+      return { result, hasSnapshot: Boolean(snapshot), entries }
+    }
+    const outcome = await inPage(t, write, part)
+    assert.deepEqual(outcome, { result: 'taken', hasSnapshot: false, entries: [1, 2] })
   })
-  assert.deepEqual(outcome, { result: 'taken', hasSnapshot: false, entries: [1, 2] })
-})

@@ -191,11 +191,12 @@ export class Database {
    * @param {{
    *   update?: (results: any[], stores: IDBObjectStore[]) => unknown,
    *   tries?: number,
+   *   failsLast?: boolean,
    * }} options
    * @returns {Promise<any>}
    */
-  run(mode, body, { update, tries } = {}) {
-    const commitsEarly = mode === 'readonly' || !commitsLate
+  run(mode, body, { update, tries, failsLast } = {}) {
+    const commitsEarly = mode === 'readonly' || !commitsLate(failsLast)
     return this.retry(async () => {
       const db = await this.#open()
       if (!commitsEarly && untilShown) await untilShown
@@ -242,6 +243,15 @@ export class Database {
    */
   write(...changes) {
     return this.run('readwrite', ([store]) => apply(store, changes))
+  }
+
+  /**
+   * Like `write`, if the last change has the only large record. In Firefox too, it then ends
+   * without its page.
+   * @param {Change[]} changes
+   */
+  writeRecord(...changes) {
+    return this.run('readwrite', ([store]) => apply(store, changes), { failsLast: true })
   }
 
   /**

@@ -37,7 +37,7 @@ export class IndexedDbRecords {
 
   /** @param {Uint8Array} bytes */
   append(bytes) {
-    return this.#database.write({ key: ++this.#last, value: bytes })
+    return this.#database.writeRecord({ key: ++this.#last, value: bytes })
   }
 
   /**
@@ -46,11 +46,14 @@ export class IndexedDbRecords {
    */
   replace(bytes, label) {
     const labels = label ? [{ key: label, value: new Uint8Array() }] : []
-    return this.#database.write({ clear: true, key: ++this.#last, value: bytes }, ...labels)
+    return this.#database.writeRecord({ clear: true }, ...labels, {
+      key: ++this.#last,
+      value: bytes,
+    })
   }
 
   clear() {
-    return this.#database.write({ clear: true })
+    return this.#database.writeRecord({ clear: true })
   }
 
   close() {

@@ -3,7 +3,12 @@
 // request, unless that is the last one. Without the call, a page in the back/forward cache blocks
 // the database. So writes commit by themselves, and a page that leaves aborts them.
 
-export const commitsLate = /AppleWebKit(?!.*Chrome\/)|Firefox/.test(globalThis.navigator?.userAgent)
+const agent = globalThis.navigator?.userAgent
+const isWebKit = /AppleWebKit(?!.*Chrome\/)/.test(agent)
+const isFirefox = /Firefox/.test(agent)
+
+/** Whether a write must do without `commit()`. `failsLast`: if any request fails, the last does. */
+export const commitsLate = (failsLast = false) => isWebKit || (isFirefox && !failsLast)
 
 /** @type {Set<{ abort(): void }>} */
 export const unfinishedWrites = new Set()
@@ -27,4 +32,4 @@ const abortWrites = () => {
   }
 }
 
-if (commitsLate) globalThis.addEventListener?.('pagehide', abortWrites)
+if (commitsLate()) globalThis.addEventListener?.('pagehide', abortWrites)

@@ -239,7 +239,8 @@ export class NodeStore {
       // the next one.
       if (entries || snapshot) log.add(entries ?? 0, next++)
     }
-    await this.database.run('readwrite', write, { tries: 1 })
+    const failsLast = Boolean(entries) && !hard && !snapshot
+    await this.database.run('readwrite', write, { tries: 1, failsLast })
     this.#next = next
     return 'written'
   }
