@@ -60,7 +60,7 @@ const LIMITS = [
       export { injectDocument, sharedSignal, sharedStatus } from './angular.js'`,
   },
   { name: 'undo', limit: 3_450, code: "export * from './undo.js'" },
-  { name: 'text', limit: 15_650, code: "export * from './text.js'" },
+  { name: 'text', limit: 15_900, code: "export * from './text.js'" },
   { name: 'history', limit: 12_500, code: "export * from './history.js'" },
   { name: 'files', limit: 15_000, code: "export * from './files.js'" },
   { name: 'redux: the enhancer', limit: 68_500, code: `export { ${ENHANCER} } from './redux.js'` },

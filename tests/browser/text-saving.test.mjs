@@ -64,10 +64,11 @@ const htmlOf = (options, first) => {
 const startApp = async (t, firstOptions = MERGED) => {
   const context = await openContext(t, browser)
   const data = path.join(folderWith(), 'data')
-  let [server, options, gate] = []
+  let [server, options, gate, scriptGate] = []
   const web = express()
     .get('/conflux-wasm/sharedengine.js', async (_, __, next) => next(await gate))
     .use('/conflux-wasm', express.static(packageDir))
+    .get('/page.js', async (_, __, next) => next(await scriptGate))
     .get('/page.js', (_, response) => response.type('js').send(script))
     .get('/blank', (_, response) => response.send('<!doctype html>'))
     .get('/rendered', async (_, response) =>
@@ -97,6 +98,12 @@ const startApp = async (t, firstOptions = MERGED) => {
       let resume
       gate = new Promise((resolve) => (resume = resolve))
       return resume
+    },
+    /** Returns a function that lets the page's script load. */
+    holdScript() {
+      const { promise, resolve } = Promise.withResolvers()
+      scriptGate = promise
+      return resolve
     },
     async asOtherUser(edit) {
       const channel = { url: `${siteOf(web)}/conflux`, WebSocket }
@@ -174,6 +181,26 @@ for (const [name, route, offset, edits, title] of [
     const codes = await page.evaluate('[...new Set(told.map(([code]) => code))]')
     assert.deepEqual(codes, route ? [] : ['TEXT_CONFLICT'])
   })
+
+it('typing in a server-rendered field before hydration is saved, and can be undone', async (t) => {
+  const app = await startApp(t)
+  const resume = app.holdScript()
+  const page = await app.open('rendered')
+  await click(page, 'input')
+  for (const key of ['Home', ...Array(4).fill('ArrowRight')]) await page.keyboard.press(key)
+  await page.keyboard.type('old ')
+  assert.ok(await page.evaluate('!globalThis.board'))
+  await app.asOtherUser((board) => prepend(board, 3))
+  resume()
+  await isSaved(app, page, '>>>the old harbour wall')
+  await page.keyboard.type('grey ')
+  await isSaved(app, page, '>>>the old grey harbour wall')
+  // Each pause in the typing starts another step.
+  while (await page.evaluate('board.status().canUndo'))
+    await page.evaluate('board.undo().then(() => {})')
+  await isSaved(app, page, '>>>the harbour wall')
+  assert.deepEqual(await page.evaluate('told'), [])
+})
 
 /** Fills the log until the room saves a snapshot, which a newcomer then gets. */
 const forceSnapshot = async (app) => {

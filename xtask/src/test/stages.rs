@@ -99,6 +99,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/document-work.",
     "browser/document-migrations.",
     "browser/text-saving.",
+    "browser/early-typing.",
     "browser/document-sources.",
     "browser/sync.",
     "browser/sync-device.",

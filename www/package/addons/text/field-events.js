@@ -43,6 +43,29 @@ const isRestored = ({ isTrusted, inputType }, field) =>
   !field.matches(':-webkit-autofill') &&
   !(field.matches(':focus') && navigator.userActivation?.hasBeenActive !== false)
 
+/** Whether the browser may have filled this page's fields with the values of an earlier visit. */
+const mayHaveRestored = () => {
+  const [entry] = performance.getEntriesByType('navigation')
+  const { type } = /** @type {PerformanceNavigationTiming} */ (entry ?? {})
+  return type === 'back_forward' || (type === 'reload' && /Firefox/.test(navigator.userAgent))
+}
+
+/**
+ * Whether the user has typed into a field while nothing listened.
+ * @param {Field} field
+ */
+export const wasTypedInto = (field) => {
+  if (!field.validity || field.value === field.defaultValue) return false
+  if (!navigator.userActivation?.hasBeenActive || mayHaveRestored()) return false
+  // A value can only be `tooLong` if the user, and not a script, has changed it last.
+  const limit = field.getAttribute('maxlength')
+  field.setAttribute('maxlength', '0')
+  const { tooLong } = field.validity
+  if (limit === null) field.removeAttribute('maxlength')
+  else field.setAttribute('maxlength', limit)
+  return tooLong
+}
+
 /**
  * @param {Field} field
  * @param {Handlers} handlers

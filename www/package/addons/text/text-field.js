@@ -7,7 +7,7 @@ import { badArgument } from '../../common/options.js'
 import { diff, match, stepIn } from './edits.js'
 import { Reversals, bookmark, findBookmark } from './field-caret.js'
 import { display, toFieldOffset, toTextOffset } from './field-display.js'
-import { listen } from './field-events.js'
+import { listen, wasTypedInto } from './field-events.js'
 import { bindings, watchFocus } from './field-focus.js'
 import { placeOf, revertFocusScroll, selectionOf, setPlace } from './field-place.js'
 import { scrollToKeep, scrollToShow } from './field-scroll.js'
@@ -127,8 +127,10 @@ class BoundField {
       if (this.#field.isConnected === false) this.#endComposition()
       this.#render()
     })
-    this.#render()
+    const hasEarlyInput = this.#baseline === NO_BASELINE && this.#rewindEarlyInput()
+    if (!hasEarlyInput) this.#render()
     if (!source.undo) this.#history ??= new FieldUndo()
+    if (hasEarlyInput) this.#input('')
     if ('location' in source) bindings.add(this)
     return (this.#unbind = () => {
       if (this.#source === source) bindings.delete(this)
@@ -137,6 +139,20 @@ class BoundField {
       // A framework that renders has bound the field again by then.
       queueMicrotask(() => this.#source === source && this.#endComposition())
     })
+  }
+
+  /**
+   * Users type into a server's HTML before its scripts arrive. If the HTML has the current text,
+   * starts from that text and returns `true`, so that the field's value can be read as an input.
+   */
+  #rewindEarlyInput() {
+    if (!wasTypedInto(this.#field)) return false
+    const { text, baseline } = this.#source.read()
+    if (display(this.#field, text) !== this.#field.defaultValue) return false
+    this.#text = text
+    this.#baseline = baseline
+    this.#value = this.#shown
+    return true
   }
 
   /** @param {BoundField} old This field, or the one that it replaces. */

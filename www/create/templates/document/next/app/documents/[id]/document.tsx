@@ -21,7 +21,7 @@ type Props = { room: string; url: string; user: User; first: FirstView<Doc> }
 
 export function Document({ room, url, user, first }: Props) {
   const [problem, setProblem] = useState<string>()
-  // The title is bound during hydration, which would erase earlier typing.
+  // The title is bound during hydration, which can erase earlier typing.
   const [isHydrated, setHydrated] = useState(false)
   useEffect(() => setHydrated(true), [])
   const shared = useDocument(
