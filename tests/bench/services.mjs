@@ -11,7 +11,7 @@ import { postgres, redis } from '../relay/servers.mjs'
 import { eventually, numbers, secret } from '../relay/support.mjs'
 
 export const compares =
-  'Two `serveRooms` services and two relays on PostgreSQL and Redis, beside one Hocuspocus 3 server on the same PostgreSQL. Each has ' +
+  'Two `serveRooms` services and two relays on PostgreSQL and Redis, beside one Hocuspocus 4 server on the same PostgreSQL. Each has ' +
   '10,000 small rooms; 1,000 of them have a user, and receive 100 changes per second in total. Opening a room includes the connection. ' +
   'Conflux verifies a token and stores a change before acknowledging it; Hocuspocus runs without authentication and stores changes later. ' +
   'Heap includes WebAssembly memory. After a service is killed, every user performs at once, and each room is checked for lost or repeated actions.'

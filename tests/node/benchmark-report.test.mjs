@@ -126,7 +126,7 @@ it('the performance page says who is ahead as the recorded run does', async () =
   for (const [what, lower, higher] of [
     ['drag, list of 10,000: memory', 'Conflux, `useShared`', yjs],
     ['open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux', 'Hocuspocus'],
-    ['100 cursors, loopback: updates seen per cursor', 'Hocuspocus', 'Conflux'],
+    ['100 cursors, loopback: updates seen per cursor', 'Conflux', 'Hocuspocus'],
     ['gzipped', 'yjs and y-webrtc', 'conflux-wasm'],
     ['drag, 10,000 shapes: paint in the other tab', yjs, 'Conflux, `useShared`'],
     ['Vue, toggle all of 10,000: paint', 'Native state', 'Conflux'],
