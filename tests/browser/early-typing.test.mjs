@@ -122,3 +122,13 @@ for (const [tag, html] of Object.entries(FIELDS)) {
     await expect(isRestored ? 'one' : 'one three')
   })
 }
+
+it('a draft becomes an edit of an empty text, unless the app clears the field first', async (t) => {
+  for (const isCleared of [false, true]) {
+    const { page, type, bind, expect } = await open(t, '<input id="field">')
+    await type('draft')
+    if (isCleared) await page.evaluate("field.value = ''")
+    await bind('')
+    await expect(isCleared ? '' : 'draft')
+  }
+})
