@@ -149,7 +149,10 @@ for (const [name, device] of Object.entries({ upright: UPRIGHT, sideways: SIDEWA
     await page.tap('#fit')
     assert.ok(await contains(frame, board))
     await page.tap('#more')
-    await page.locator('#tabs [data-role=leader]').scrollIntoViewIfNeeded()
+    await page.waitForSelector('#tabs [data-role=leader]')
+    // The list stays, while each new log entry replaces its rows.
+    await page.locator('#tabs').scrollIntoViewIfNeeded()
+    assert.ok(await contains(page.locator('body'), page.locator('#tabs')))
   })
 }
 
