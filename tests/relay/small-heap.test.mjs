@@ -25,6 +25,10 @@ const SHAPES = {
   ],
 }
 
+/** On a busy machine, a server that works through such a room may also miss the relay's heartbeat. */
+const firstErrorOf = ({ errors }) =>
+  eventually(() => errors.find(({ message }) => !/blocked or unreachable/.test(message)))
+
 for (const [name, make] of Object.entries(SHAPES)) {
   it(`a server with a small heap refuses more ${name}, and opens that room again`, async (t) => {
     const first = await serveInProcess(t, { heap: HEAP, maxStateBytes: 1e9 })
@@ -32,7 +36,7 @@ for (const [name, make] of Object.entries(SHAPES)) {
     const { code, message } = await ann.fill(make)
     t.diagnostic(`${ann.bytes()} bytes: ${message}`)
     assert.match(`${code} ${message}`, /^TOO_LARGE .*--max-old-space-size/)
-    assert.match(first.errors[0].message, /--max-old-space-size/)
+    assert.match((await firstErrorOf(first)).message, /--max-old-space-size/)
     assert.equal(await (await visit(t, first, 'small')).add('text'), undefined)
     await first.ask('read', 'r')
     await ann.page.close()
@@ -58,7 +62,7 @@ for (const [name, make, count, signal] of [
 
     const small = await serveInProcess(t, { heap: 64, data: large.data })
     await assert.rejects(small.ask('read', 'r', { timeout: 1000 }), { code: 'NO_JUDGE' })
-    const error = await eventually(() => small.errors[0])
+    const error = await firstErrorOf(small)
     assert.deepEqual([error.code, error.room], ['TOO_LARGE', 'r'])
     assert.match(error.message, /too small to open this room.*--max-old-space-size/)
     assert.equal((await visit(t, small)).page.get().other.length, count)
