@@ -175,8 +175,11 @@ it('the server ends a timer by itself', async (t) => {
   project.write({ ...files, 'src/methods.ts': files['src/methods.ts'].replace('120_000', '500') })
   const page = await openDevice(t, boardAt((await project.serve(t)).address))
   await page.waitForSelector('output')
+  const round = await fromBoard(page, 'board.ready().then(() => board.get().round)')
   await startNextRound(page)
   await page.waitForSelector('output', { state: 'detached' })
+  // The page hides the timer by its own clock, so only the saved state shows that it has ended.
+  await page.waitForFunction(`board.getState().round > ${round} && !board.getState().timer`)
   await page.waitForSelector('[role=timer]', { state: 'detached' })
   assert.deepEqual(await fromBoard(page, 'board.getState().totals'), {})
 })
