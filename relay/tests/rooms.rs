@@ -8,6 +8,9 @@ use std::path::Path;
 use conflux::raft::Blob;
 use conflux::room::{Chunk, FromRelay, Position, ToGuest, ToKeeper, ToRelay};
 use futures_util::SinkExt as _;
+use rand::distr::Alphanumeric;
+use rand::{RngExt as _, SeedableRng as _};
+use rand_xoshiro::Xoshiro256PlusPlus;
 use tokio_tungstenite::tungstenite::Message;
 
 use self::common::Relay;
@@ -309,7 +312,9 @@ async fn a_guest_that_does_not_keep_up_is_disconnected_and_can_go_on_later() {
     let relay = Relay::start(&["--memory", "--max-queue", "1000000"]);
     let mut judge = Guest::judge(&relay, "r", "a").await;
     let mut slow = Guest::join(&relay, "r", "slow").await;
-    let text = "x".repeat(200_000);
+    // Random text, because the relay compresses for a guest whose round trip was slow.
+    let letters = Xoshiro256PlusPlus::seed_from_u64(1).sample_iter(Alphanumeric);
+    let text: String = letters.take(200_000).map(char::from).collect();
     // First the sockets' buffers fill up, then the queue.
     for _ in 0..200 {
         judge.append(&[&text]).await;
