@@ -114,12 +114,26 @@ function* partlyRestored({ removals, commits }) {
   }
 }
 
+/**
+ * Whether an undo or redo showed an item again only by chance: it reverses an edit, and the item went
+ * with an undo or redo before that edit. While that one is pending, a page can show the item as the
+ * server has it just then.
+ */
+const isIncidental = (events, reversal, item) => {
+  const earlier = events.slice(0, events.indexOf(reversal))
+  const { last, since } = lastTouch(earlier, reversal.user, item, reversal.tab)
+  const isReversed = ({ is, added, removed }) =>
+    is === 'edit' && [...added, ...removed].some((mark) => touches(reversal, mark))
+  return last?.is === 'undo' && last.removed.includes(item) && since.some(isReversed)
+}
+
 /** Saved and gone, although the user who removed it never meant to, or has undone that. */
 function* vanished({ removals, events, commits }) {
   for (const { mark, user, chain } of new Map(removals.map((it) => [it.mark, it])).values()) {
     const isMeantIn = (tab, item) => {
       const { last, since } = lastTouch(events, user, item, tab)
       if (last?.removed.includes(item)) return true
+      if (last?.is === 'undo' && isIncidental(events, last, item)) return true
       return last && since.some((event) => handsBack(event, item) || mayRemoveUnseen(event, item))
     }
     // An undo in one tab does not revert a deletion in another.
