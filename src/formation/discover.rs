@@ -65,9 +65,6 @@ impl Formation {
         }
         self.next_announcement = Some(self.now + ANNOUNCE_PAUSE);
         self.send(To::Everyone, Body::Formed { set: set.clone() });
-        if !raft.is_voter() && self.is_leaderless_for(NO_LEADER_TIMEOUT) {
-            self.out.events.push(Event::NoMajority { id: self.me.id.clone() });
-        }
     }
 
     /// A member of another cluster of this size has announced it.

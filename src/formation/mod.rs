@@ -192,6 +192,8 @@ pub struct Formation {
     joining: bool,
     /// Since when Raft has had no leader; `None` while there is one.
     leaderless_since: Option<Time>,
+    /// The last `leaderless_since` that was reported, so that each outage is reported once.
+    reported_outage: Option<Time>,
     /// When [`Formation::handle_raft`] is due though nothing has changed in Raft.
     next_review: Option<Time>,
     out: Output,
@@ -235,6 +237,7 @@ impl Formation {
             closing: false,
             joining: false,
             leaderless_since: Some(now),
+            reported_outage: None,
             next_review: None,
             out: Output::default(),
         }

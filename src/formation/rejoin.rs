@@ -14,8 +14,8 @@
 //! - Only the leader acts on it, because only the leader knows which members answer. If the former
 //!   self does, two nodes have one id: the newcomer is told (`DUPLICATE_ID`) and waits.
 //! - The newcomer repeats its hello until it is a member in a committed configuration.
-//! - Members that have had no leader for ten seconds report that to the newcomer and to their own
-//!   users: without a majority no node can add it. It keeps waiting.
+//! - Members that have had no leader for ten seconds report that to their own users and to any
+//!   newcomer: without a majority no node can add it. It keeps waiting.
 
 use super::set::{Member, Set};
 use super::types::{Body, Event, Output, Refusal, To};
@@ -94,6 +94,7 @@ impl Formation {
                 && !members.contains(number(&set, newcomer.member.nonce))
         });
         self.announce(&set, raft);
+        self.report_outage();
         if let Some(removed) = self.removing.take_if(|id| !committed.contains(*id)) {
             self.refuse_former(removed, raft);
         }
@@ -115,6 +116,18 @@ impl Formation {
             self.next_review = Some(now + REVIEW_PAUSE);
         }
         std::mem::take(&mut self.out)
+    }
+
+    /// Tells the user once that this node has had no leader for a long time.
+    fn report_outage(&mut self) {
+        let is_new = |since: &Time| self.reported_outage != Some(*since) && !self.closing;
+        let Some(since) = self.leaderless_since.filter(is_new) else { return };
+        if self.now < since + NO_LEADER_TIMEOUT {
+            self.next_review = Some(since + NO_LEADER_TIMEOUT);
+        } else {
+            self.reported_outage = Some(since);
+            self.out.events.push(Event::NoMajority);
+        }
     }
 
     /// The next configuration change of this leader.
@@ -219,9 +232,6 @@ impl Formation {
             self.leaderless_since.is_some_and(|from| now >= from.max(since) + NO_LEADER_TIMEOUT);
         if no_leader {
             self.newcomers.remove(&id);
-            if self.reported.insert(id.clone()) {
-                self.out.events.push(Event::NoMajority { id });
-            }
             return self.refuse(To::Member(member), Refusal::Amnesia);
         }
         self.newcomers.insert(id, Newcomer { member, since, heard: now });

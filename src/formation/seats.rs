@@ -3,10 +3,16 @@
 //! The leader frees a seat only for a node that waits for one, and only if a majority of the other
 //! voters is live. A voter that closes while a learner waits keeps running until the learner has its
 //! seat ([`Formation::must_stay`]). So all voters may close at once, as in a blue/green deployment.
+//!
+//! A silent voter soon gives its seat to a learner that is ready, so that the cluster survives the next
+//! crash. It becomes a learner, and is only removed after `replace_after`: it may just be slow.
 
 use super::set::Set;
 use super::{Formation, Goodbyes, PRESENT_FOR};
 use crate::raft::{Change, NodeId, Raft, Time};
+
+/// After how many of the longest election timeout a ready learner takes a silent voter's seat.
+const SILENT_TIMEOUTS: Time = 3;
 
 impl Formation {
     /// Whether this node must keep running after it was closed, because the cluster needs its vote
@@ -78,8 +84,11 @@ impl Formation {
         // An outdated node leads only if no newer voter can, so another newer one is needed then.
         let is_older = |id| !self.newer.contains(&id);
         let needs_seat = !is_older(successor?) && (self.is_outdated || voters(raft).all(is_older));
-        let id = longest_silent(raft, &|id| id != raft.id() && is_older(id))?;
-        (needs_seat && raft.can_spare(id)).then_some(Change::Demote(id))
+        let makes_room = |id| needs_seat && id != raft.id() && is_older(id);
+        let patience = SILENT_TIMEOUTS * raft.config().election_timeout.1;
+        let id =
+            longest_silent(raft, &|id| self.is_silent_for(id, patience, raft) || makes_room(id))?;
+        raft.can_spare(id).then_some(Change::Demote(id))
     }
 
     /// Whether a newcomer that has asked since this time may be added: there is a seat for it, or all

@@ -154,12 +154,8 @@ pub enum Event {
     },
     /// Another node has this node's id. Reported once.
     DuplicateId,
-    /// A node wants to join or to come back, and this cluster has had no leader for long that could
-    /// add it. Reported once for each other id, and repeatedly by a learner about itself.
-    NoMajority {
-        /// The node's id.
-        id: String,
-    },
+    /// This node has had no leader for a long time. Reported once for each such outage.
+    NoMajority,
 }
 
 /// Everything that the caller has to do after one call.

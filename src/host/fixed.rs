@@ -159,16 +159,13 @@ impl FixedCluster {
                 );
                 self.report("NOT_A_MEMBER", message);
             }
-            formation::Event::NoMajority { id } => {
+            formation::Event::NoMajority => {
                 let message = format!(
-                    "node `{id}` cannot join because too few members of this cluster respond: \
-                     restart the others with their stored data, or close all nodes and start a new \
-                     cluster"
+                    "node `{}` cannot reach a majority of its cluster, and waits for one: restart \
+                     the others with their stored data, or close all nodes and start a new cluster",
+                    self.id
                 );
-                match id == self.id {
-                    true => self.actions.push(Action::ReportOnce("NO_MAJORITY", message)),
-                    false => self.report("NO_MAJORITY", message),
-                }
+                self.report("NO_MAJORITY", message);
             }
             formation::Event::DuplicateId => {
                 let message = format!(

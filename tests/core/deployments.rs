@@ -295,6 +295,73 @@ fn a_rollout_that_kills_a_node_as_soon_as_the_next_is_ready_keeps_a_majority() {
     assert_eq!(hosts.state("z"), ["old", "new"]);
 }
 
+/// Blue with the spare process x.
+fn blue_with_a_spare() -> Hosts {
+    let mut hosts = blue();
+    start(&mut hosts, &["x"]);
+    ready(&mut hosts, &["x"]);
+    hosts
+}
+
+#[test]
+fn a_spare_takes_a_crashed_voters_seat_so_that_the_cluster_survives_the_next_crash() {
+    for (first, second, last) in [("a", "b", "c"), ("b", "c", "a"), ("c", "a", "b")] {
+        let mut hosts = blue_with_a_spare();
+        hosts.kill(first);
+        let took = until(&mut hosts, |hosts| voters(hosts, last).contains(&"x".into()));
+        assert!((1_300..2_500).contains(&took), "{took} ms");
+        hosts.kill(second);
+        append(&mut hosts, last, "new");
+        assert_eq!(hosts.state(last), ["old", "new"]);
+    }
+}
+
+#[test]
+fn a_voter_that_has_lost_its_seat_stays_a_member_for_replace_after() {
+    let mut hosts = blue_with_a_spare();
+    let (leader, silent) = (hosts.leader().expect("a leader"), follower(&hosts));
+    let before = number(&hosts, &silent);
+    let is_member = |hosts: &Hosts| hosts.host(&leader).core.status().members.contains(&silent);
+    partition(&mut hosts, &[&silent], &["a", "b", "c", "x"]);
+    hosts.run(9_000);
+    assert_eq!(hosts.host(&leader).core.status().learners, [silent.as_str()]);
+    hosts.cut.clear();
+    append(&mut hosts, &silent, "new");
+    assert_eq!(number(&hosts, &silent), before, "it did not have to join again");
+    assert_eq!(hosts.host(&silent).core.status().role, Role::Learner);
+
+    hosts.kill(&silent);
+    assert!(until(&mut hosts, |hosts| !is_member(hosts)) >= 9_800);
+}
+
+#[test]
+fn a_silent_voter_keeps_its_seat_if_the_spare_is_silent_too() {
+    let mut hosts = blue_with_a_spare();
+    let leader = hosts.leader().expect("a leader");
+    hosts.kill("x");
+    hosts.run(3_000);
+    hosts.kill(&follower(&hosts));
+    hosts.run(5_000);
+    assert_eq!(voters(&hosts, &leader), BLUE);
+}
+
+#[test]
+fn every_node_without_a_majority_says_so_once_for_each_outage() {
+    let mut hosts = blue_with_a_spare();
+    ["a", "b"].iter().for_each(|id| hosts.kill(id));
+    start(&mut hosts, &["y"]);
+    hosts.run(12_000);
+    ["c", "x", "y"].iter().for_each(|id| assert_eq!(hosts.host(id).errors(), ["NO_MAJORITY"]));
+    hosts.run(30_000);
+    ["x", "y"].iter().for_each(|id| hosts.kill(id));
+    start(&mut hosts, &["a", "b"]);
+    append(&mut hosts, "c", "new");
+    assert_eq!(hosts.host("c").errors(), ["NO_MAJORITY"]);
+    ["a", "b"].iter().for_each(|id| hosts.kill(id));
+    hosts.run(12_000);
+    assert_eq!(hosts.host("c").errors(), ["NO_MAJORITY"; 2]);
+}
+
 #[test]
 fn a_learner_with_a_newer_version_gets_a_seat_while_all_voters_are_live() {
     let mut hosts = three();

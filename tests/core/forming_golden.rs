@@ -86,7 +86,7 @@ impl Runner {
                 }
                 Event::SizeMismatch { id, size } => format!("sees that {id} expects {size}"),
                 Event::NotAMember { id } => format!("sees {id}, which is no member"),
-                Event::NoMajority { id } => format!("reports that nobody can take in {id}"),
+                Event::NoMajority => "reports that it has no majority".into(),
                 Event::StartedOver => "starts over".into(),
                 Event::Behind => "has lost entries".into(),
                 Event::DuplicateId => "sees another node with its id".into(),

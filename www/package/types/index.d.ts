@@ -400,9 +400,9 @@ export interface Options<State, M extends Methods> {
    */
   persistentStorage?: boolean
   /**
-   * Fixed clusters without `members`: how long a member must be unreachable before a node with a
-   * new id may replace it, in ms. `close()` frees the seat immediately. Either way, a majority must
-   * remain to admit the new node. Default 10,000, at least 1,000.
+   * Fixed clusters without `members`: how long a member must be unreachable before it is removed, in
+   * ms. A learner takes its vote earlier, after three election timeouts, and `close()` frees the
+   * seat immediately. Either way, a majority must remain. Default 10,000, at least 1,000.
    */
   replaceAfter?: number
   /**
