@@ -1,7 +1,7 @@
 //! What the store needs of the layer below it: a log whose order is decided there. In a cluster
 //! [`Raft`] decides, in a room the relay does ([`crate::room`]).
 
-use crate::raft::{Blob, Entry, Index, Log, Members, NodeId, Raft, Term};
+use crate::raft::{Blob, Entry, Index, Log, Members, NodeId, Raft, Term, Time};
 
 /// Stands for the judge of a room at rest, which joins when a message is sent to this address. Such
 /// a message has the term 0, because that judge's term is not known yet.
@@ -66,6 +66,10 @@ pub trait Order {
     fn leader_answers_reads(&self) -> bool {
         true
     }
+    /// See [`Raft::slack`].
+    fn slack(&self) -> Time {
+        0
+    }
 
     /// The entry at `index`, unless it is compacted or not there yet.
     fn entry(&self, index: Index) -> Option<&Entry> {
@@ -112,6 +116,10 @@ impl Order for Raft {
 
     fn is_missed(&self, index: Index) -> bool {
         self.is_missed(index)
+    }
+
+    fn slack(&self) -> Time {
+        self.slack()
     }
 
     fn name(&self, id: NodeId) -> Blob {

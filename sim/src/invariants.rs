@@ -430,7 +430,7 @@ fn look_at_members(raft: &Raft) -> Check {
 /// Split votes do not repeat for ever only because each node draws a new timeout for each attempt
 /// (paper §5.2).
 fn look_at_timeout(last: &mut Last, raft: &Raft, now: Time) -> Check {
-    let deadline = raft.deadline();
+    let deadline = raft.next_action();
     if raft.is_leader() || deadline == last.election.0 {
         return Ok(());
     }

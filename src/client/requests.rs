@@ -149,7 +149,7 @@ impl Client {
             let again = now >= self.retry_at;
             if again {
                 let silence = now.saturating_sub(*self.silent_since.get_or_insert(now));
-                self.retry_at = now + self.retry_after(silence);
+                self.retry_at = now + self.retry_after(silence, order);
             }
             if order.leader_answers_reads() {
                 self.send_read = if again { 0 } else { self.send_read };
@@ -259,13 +259,14 @@ impl Client {
         if let Some(since) = self.silent_since.take().filter(|_| order.vouches_for_senders()) {
             self.answer_took = now.saturating_sub(since);
         }
-        self.retry_at = self.retry_at.min(now + self.retry_after(0));
+        self.retry_at = self.retry_at.min(now + self.retry_after(0, order));
     }
 
     /// How long to wait before asking a leader again that has been silent for `silence` ms. It is at
-    /// least twice the time of its last answer, or asking would add to the load that delays it.
-    fn retry_after(&self, silence: Time) -> Time {
-        self.config.retry_after(silence.max(4 * self.answer_took))
+    /// least twice the time of its last answer, and at least a slow tab's slack, or asking would add to
+    /// the load that delays it.
+    fn retry_after(&self, silence: Time, order: &dyn Order) -> Time {
+        self.config.retry_after(silence.max(4 * self.answer_took).max(2 * order.slack()))
     }
 
     /// Takes a message if it is the leader's answer to this client, or returns it. This node has applied
@@ -331,7 +332,7 @@ impl Client {
         match message.body {
             Body::Received { next, offset, .. } => {
                 self.end_backoff(now, order);
-                self.handle_received(at, now, (next, offset));
+                self.handle_received(at, now + self.retry_after(0, order), (next, offset));
             }
             Body::Verdicts { verdicts, .. } if mine.id().is_some() => {
                 for (seq, index, verdict) in verdicts {
@@ -346,9 +347,9 @@ impl Client {
         None
     }
 
-    /// The leader has received everything of the session `at` before `cursor`.
-    fn handle_received(&mut self, at: usize, now: Time, cursor: Cursor) {
-        let retry_at = now + self.retry_after(0);
+    /// The leader has received everything of the session `at` before `cursor`. If that is progress,
+    /// the next retry is at `retry_at`.
+    fn handle_received(&mut self, at: usize, retry_at: Time, cursor: Cursor) {
         let Session { performs, upload, suspicion, oldest, unsent, .. } = &mut self.sessions[at];
         suspicion.is_ready |= cursor.0 > 0;
         // A leader cannot have received what was never sent: such a message is ignored.

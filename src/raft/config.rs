@@ -50,6 +50,8 @@ pub struct Config {
     /// A leader sends at once to as many voters as a commit needs, and to whoever waits. All the others are
     /// sent what came meanwhile together, and then nothing for so many ms for each of them.
     pub share_delay: Time,
+    /// The node runs in a tab, so its timeouts follow its own delays ([`super::Raft::slack`]).
+    pub is_tab: bool,
     /// What the node writes.
     pub keeps: Keeps,
     /// Snapshots end with hashes of their last entries, for [`super::Raft::contradicts_committed`].
@@ -82,6 +84,7 @@ impl Config {
             idle_interval: 0,
             commit_delay: 0,
             share_delay: 0,
+            is_tab: false,
             keeps: Keeps::Everything,
             has_trails: false,
             max_message_bytes: 256 << 10,

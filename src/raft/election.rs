@@ -10,6 +10,7 @@ use super::message::{Body, Message};
 use super::output::{Confirmed, Event, Invalid, Outgoing};
 use super::quorum::{VoteResult, vote_result};
 use super::role::{Role, Votes};
+use super::slack::TABS_QUORUM_TIMEOUT;
 use super::types::{NodeId, PersistSeq, Position, Term, Time};
 use crate::mistakes::{Mistake, made};
 use crate::sorted::SortedSet;
@@ -34,11 +35,22 @@ impl Raft {
     /// one, so a slow disk or an overloaded machine could otherwise prevent only elections.
     pub(super) fn reset_election_timeout(&mut self) {
         let (min, max) = self.config.election_timeout;
-        let timeout = match made(Mistake::TimeoutDrawnOnce) {
+        self.drawn_timeout = match made(Mistake::TimeoutDrawnOnce) {
             false => self.rng.random_range(min..=max),
             true => self.rng.clone().random_range(min..=max),
         };
-        self.election_deadline = self.now + backed_off(timeout, self.elections);
+        self.election_deadline = self.now + backed_off(self.drawn_timeout, self.elections);
+    }
+
+    /// When this node becomes a candidate unless it leads, in ms.
+    ///
+    /// The slack protects a leader, and an election in which this node has voted. Other PreVotes
+    /// disturb nobody, and a node whose leader is dead must not delay them.
+    pub(super) fn election_time(&self) -> Time {
+        let has_voted = self.elections > 0 && !matches!(self.role, Role::PreCandidate(_));
+        let slack = if self.leader.is_some() || has_voted { self.slack() } else { 0 };
+        // The random part grows too, or slow candidates would keep splitting the votes.
+        self.election_deadline + slack * self.drawn_timeout / self.config.election_timeout.0
     }
 
     /// How long a leader waits for replies from a majority before it steps down, in ms.
@@ -47,7 +59,8 @@ impl Raft {
     /// are as slow as the votes were, so each new leader would otherwise step down before its first
     /// commit. This delays failover only from a leader that can send but not receive.
     pub(super) fn quorum_timeout(&self) -> Time {
-        backed_off(self.config.election_timeout.1, self.recent_terms)
+        let least = if self.config.is_tab { TABS_QUORUM_TIMEOUT } else { 0 };
+        backed_off(self.config.election_timeout.1, self.recent_terms).max(least)
     }
 
     /// Moves to a newer term.
@@ -71,7 +84,7 @@ impl Raft {
 
     /// The same at a later time than that of the last input.
     pub fn is_sticky_at(&self, now: Time) -> bool {
-        let recently = |heard| now < heard + self.config.election_timeout.0;
+        let recently = |heard| now < heard + self.config.election_timeout.0 + self.slack();
         let hears = self.quiesced || self.heard.is_some_and(recently);
         self.role.is_leader() || self.leader.is_some() && hears
     }

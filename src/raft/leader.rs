@@ -72,16 +72,19 @@ impl Raft {
     /// be enough without it.
     pub fn is_ready(&self, id: NodeId) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
-        let recent = self.config.election_timeout.1 * LIVE_TIMEOUTS;
         let at = self.log.members().0.max(1);
         let has_caught_up = |peer: &Progress| {
             let lacks = leader.shared.commit.saturating_sub(peer.matched);
             let caught_up = lacks <= MAX_PROMOTION_LAG && peer.matched >= at;
-            caught_up && self.now <= peer.heard + recent
+            caught_up && self.has_replied_lately(peer)
         };
         let is_stored = self.config.keeps != Keeps::Relied || self.members().lacks_voters();
         leader.peers.get(&id).is_some_and(has_caught_up)
             && (is_stored || self.is_enough_without(id, 1))
+    }
+
+    fn has_replied_lately(&self, peer: &Progress) -> bool {
+        self.now <= peer.heard + self.config.election_timeout.1 * LIVE_TIMEOUTS + self.slack()
     }
 
     /// Whether the voters other than `id` are a majority together with so many more: those that live, and
@@ -103,8 +106,7 @@ impl Raft {
     /// this leader itself.
     pub fn is_live(&self, id: NodeId) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
-        let recent = self.config.election_timeout.1 * LIVE_TIMEOUTS;
-        let is_live = |peer: &Progress| peer.matched > 0 && self.now <= peer.heard + recent;
+        let is_live = |peer: &Progress| peer.matched > 0 && self.has_replied_lately(peer);
         id == self.config.id || leader.peers.get(&id).is_some_and(is_live)
     }
 
@@ -272,12 +274,16 @@ impl Raft {
     /// CheckQuorum: steps down when no majority has replied within [`Self::quorum_timeout`]
     /// (dissertation §6.2).
     pub(super) fn check_quorum(&mut self) {
-        if self.role.is_leader() && self.now >= self.quorum_expiry {
+        if self.role.is_leader() && self.now >= self.step_down_time() {
             self.become_follower(self.hard.term);
         }
     }
 
-    /// When this leader steps down unless more replies come, in ms; `Time::MAX` when silence does
+    fn step_down_time(&self) -> Time {
+        self.quorum_expiry.saturating_add(self.slack())
+    }
+
+    /// When this leader steps down unless it has slack or more replies come, in ms; `Time::MAX` when silence does
     /// not count (this node alone is a majority, or quiesced peers complete one), or this node does
     /// not lead.
     pub(super) fn quorum_expires(&self) -> Time {
@@ -312,7 +318,7 @@ impl Raft {
         let commits = leader.peers.values().filter_map(Progress::commit_due);
         let transfer = leader.transfer.as_ref().map(|transfer| transfer.deadline);
         let others = transfer.into_iter().chain(leader.shared.due);
-        heartbeats.chain(commits).chain(others).min().unwrap_or(Time::MAX).min(self.quorum_expiry)
+        heartbeats.chain(commits).chain(others).fold(self.step_down_time(), Time::min)
     }
 
     pub(super) fn handle_append_reply(

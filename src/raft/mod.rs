@@ -40,7 +40,8 @@
 //!   them. Index 1 is not special.
 //! - **Time can jump.** [`Raft::handle`] checks the leader's quorum before it reads the input, so
 //!   that a leader that was frozen does nothing in its old role. It checks the election timeout
-//!   after the input, so that a leader's message that waited during the freeze counts.
+//!   after the input, so that a leader's message that waited during the freeze counts. In a tab,
+//!   the jump extends both timeouts instead ([`Raft::slack`]).
 //! - **Peers are input.** A message that no correct peer sends is an [`Invalid`], which is reported
 //!   and ignored. Assertions guard only what this code alone decides.
 //! - **Silence can be agreed on.** Where something other than heartbeats tells who is dead, an idle
@@ -91,6 +92,7 @@
 //! - `log`: the entries behind a snapshot
 //! - `chunks`: how far an item in chunks has come
 //! - `window`: how many bytes of entries may be in flight
+//! - `slack`: how much longer a slow tab waits
 //! - `progress`: what a leader knows of a peer
 //! - `role`: what only a follower, candidate or leader knows
 //! - this file: the node and its dispatch
@@ -123,6 +125,7 @@ mod quiesce;
 mod quorum;
 mod replicate;
 mod role;
+mod slack;
 mod snapshot;
 mod trail;
 mod types;
@@ -148,6 +151,7 @@ pub use self::output::{
 use self::progress::{Progress, ProgressState};
 use self::role::Role;
 pub use self::role::RoleName;
+use self::slack::Delays;
 pub use self::types::{Blob, Index, MAX_INDEX, MAX_TERM, NodeId, PersistSeq, Position, Term, Time};
 use crate::mistakes::{Mistake, made};
 
@@ -180,8 +184,11 @@ pub struct Raft {
     heard: Option<Time>,
     /// This follower has everything, and its leader announced that it falls silent.
     quiesced: bool,
-    /// When this node becomes a candidate unless it leads, in ms.
+    /// When this node becomes a candidate unless it leads or has slack, in ms.
     election_deadline: Time,
+    /// The election timeout that was drawn for that, in ms.
+    drawn_timeout: Time,
+    delays: Delays,
     /// How many elections this node has voted in, or asked for as a learner, since it last knew a
     /// leader.
     elections: u8,
@@ -247,6 +254,8 @@ impl Raft {
             heard: None,
             quiesced: false,
             election_deadline: 0,
+            drawn_timeout: 0,
+            delays: Delays::default(),
             elections: 0,
             recent_terms: 0,
             term_entered: now,
@@ -275,6 +284,9 @@ impl Raft {
     /// earlier than before, time stands still.
     pub fn handle(&mut self, now: Time, input: Input) -> Output {
         self.now = self.now.max(now);
+        if self.config.is_tab {
+            self.delays.record(self.now, self.now.saturating_sub(self.deadline));
+        }
         // First: the leadership may have lapsed since the last call, and then the input must not be
         // handled as a leader.
         self.check_quorum();
@@ -304,7 +316,7 @@ impl Raft {
             Input::Offer { last, data } => self.offer(last, data),
         }
         // Last: a leader's message that waited while this node was frozen puts the deadline off.
-        if !self.role.is_leader() && self.now >= self.election_deadline {
+        if !self.role.is_leader() && self.now >= self.election_time() {
             self.campaign();
         }
         self.save_at_once();
@@ -318,6 +330,19 @@ impl Raft {
     }
 
     fn next_deadline(&self) -> Time {
+        let action = self.next_action();
+        // A leader's heartbeats are frequent enough to show its delays.
+        let is_waiting = !self.is_leader() && !self.quiesced && action < Time::MAX;
+        action.min(self.delays.deadline(self.now, self.config.is_tab && is_waiting))
+    }
+
+    /// How much longer than usual this node waits for its peers because its tab is slow, in ms.
+    pub fn slack(&self) -> Time {
+        self.delays.slack()
+    }
+
+    /// When this node next sends something or changes its role by itself, in ms.
+    pub fn next_action(&self) -> Time {
         match &self.role {
             Role::Leader(_) => self.leader_deadline(),
             // A node that cannot be a candidate needs no election timer once it knows that there is
@@ -325,7 +350,7 @@ impl Raft {
             _ if self.leader.is_none() && !self.can_campaign() && !self.must_wake_others() => {
                 Time::MAX
             }
-            _ => self.election_deadline,
+            _ => self.election_time(),
         }
     }
 

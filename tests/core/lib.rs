@@ -35,6 +35,7 @@ mod raft_lines;
 mod raft_members;
 mod raft_sharing;
 mod raft_slow_disks;
+mod raft_slow_tabs;
 mod releases;
 mod rest;
 mod room_golden;

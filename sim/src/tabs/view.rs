@@ -40,7 +40,7 @@ impl World {
     pub(super) fn timer_of(&self, node: NodeId) -> Option<Micros> {
         let tab = &self.tabs[self.host_of(node)?];
         let raft = self.raft_of(node).filter(|_| tab.frozen == Frozen::No)?;
-        let at = Some(raft.deadline()).filter(|at| *at < Time::MAX)?;
+        let at = Some(raft.next_action()).filter(|at| *at < Time::MAX)?;
         Some(tab.clock.when(self.now, at))
     }
 

@@ -53,6 +53,7 @@ impl<S: Clone + PartialEq> Host<S> {
         };
         let config = raft::Config {
             keeps,
+            is_tab: matches!(self.settings.kind, Kind::Elastic { .. }),
             has_trails: matches!(self.settings.kind, Kind::Fixed { .. }),
             first_election: config.first_election.or(majority.then_some(FIRST_ELECTION)),
             election_timeout: self.settings.election_timeout,

@@ -359,7 +359,8 @@ export interface Options<State, M extends Methods> {
    * How long a node waits for the leader before it starts an election, in ms. Each attempt picks a
    * random time in this range (Raft paper, section 5.2). `min` must exceed `heartbeatInterval`.
    * Default `{ min: 300, max: 500 }`, or 6 and 10 times `heartbeatInterval` if that is more. After
-   * three failed elections it doubles, up to eightfold.
+   * three failed elections it doubles, up to eightfold. A tab that has long tasks of its own waits
+   * longer.
    */
   electionTimeout?: { min: number; max: number }
   /**
