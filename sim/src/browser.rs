@@ -171,7 +171,7 @@ impl Browser {
                 self.locks.entry(*node).or_default().queue.push_back((page, generation));
                 self.grant(*node);
             }
-            Effect::StealLock(node) => {
+            Effect::StealLock { node, .. } => {
                 let lock = self.locks.entry(*node).or_default();
                 if lock.holder.is_some_and(|(holder, _)| holder == page) {
                     return;

@@ -12,10 +12,10 @@
 use super::types::{Effect, View};
 use super::{
     CONTROL_PAUSE, Elastic, FROZEN_AFTER, HELLO_INTERVAL, KnownHost, LockState, NextStep,
-    QUERY_AFTER, QUERY_INTERVAL, STEAL_AFTER,
+    QUERY_AFTER, QUERY_INTERVAL,
 };
 use crate::mistakes::{Mistake, made};
-use crate::raft::{Change, Members, NodeId, Raft};
+use crate::raft::{Change, Members, NodeId, Raft, Time};
 use crate::sorted::SortedSet;
 
 impl Elastic {
@@ -28,7 +28,9 @@ impl Elastic {
     pub(super) fn check_unanswered(&mut self, view: &dyn View) {
         let Some(raft) = self.own.and_then(|own| view.raft(own)) else { return };
         let is_waiting = self.has_waiting_work(view);
-        let was_frozen = self.deadline().is_some_and(|at| self.now > at + FROZEN_AFTER);
+        self.slack = raft.slack();
+        let longest_delay = FROZEN_AFTER + self.slack;
+        let was_frozen = self.deadline().is_some_and(|at| self.now > at + longest_delay);
         let commit = raft.commit_index();
         match self.unanswered {
             _ if !is_waiting => self.unanswered = None,
@@ -36,7 +38,10 @@ impl Elastic {
             _ => self.unanswered = Some((self.now, commit, false)),
         }
         let Some((since, _, asked)) = self.unanswered else { return };
-        if !asked && self.now >= since + QUERY_AFTER {
+        if self.unanswered_deadline() > Some(self.now) {
+            return;
+        }
+        if !asked {
             self.unanswered = Some((since, commit, true));
             self.send_hello(true);
             // The cluster may be over. Storage tells a node that writes, but a node that has not
@@ -44,8 +49,7 @@ impl Elastic {
             if !made(Mistake::EndNotNoticed) {
                 self.out.push(Effect::ReadRegistry);
             }
-        }
-        if asked && self.now >= since + STEAL_AFTER && !made(Mistake::FrozenKeepsLock) {
+        } else if !made(Mistake::FrozenKeepsLock) {
             let is_alive = |host: &&KnownHost| host.heard > since;
             let alive: SortedSet<_> =
                 self.hosts.values().filter(is_alive).flat_map(|host| host.nodes.iter()).collect();
@@ -54,9 +58,16 @@ impl Elastic {
             };
             let silent: Vec<_> =
                 self.locks.iter().filter(is_silent).map(|(node, _)| *node).collect();
-            self.out.extend(silent.into_iter().map(Effect::StealLock));
+            self.out
+                .extend(silent.into_iter().map(|node| Effect::StealLock { node, longest_delay }));
             self.unanswered = Some((self.now, commit, false));
         }
+    }
+
+    /// When to take the next step about unanswered work.
+    pub(super) fn unanswered_deadline(&self) -> Option<Time> {
+        let step = QUERY_AFTER + self.slack;
+        self.unanswered.map(|(since, _, asked)| since + if asked { 2 * step } else { step })
     }
 
     /// The voter that should lead after this node: the own node of another host, if possible of one
@@ -70,7 +81,7 @@ impl Elastic {
     }
 
     /// The version of the application that runs a node, as far as this host knows.
-    fn version_of(&self, node: NodeId) -> u32 {
+    pub(super) fn version_of(&self, node: NodeId) -> u32 {
         let runner = self.hosts.values().find(|host| host.nodes.contains(&node));
         match self.locks.get(&node) {
             Some(LockState::Running) => self.version,
@@ -82,7 +93,7 @@ impl Elastic {
     /// change.
     ///
     /// A host's own node leads rather than an adopted one, and a node of a visible tab rather than
-    /// one of a hidden tab, whose timers the browser slows down.
+    /// one of a hidden tab.
     pub(super) fn control(&mut self, view: &dyn View) {
         let Some(own) = self.own else { return };
         let leads = |node: &NodeId| view.raft(*node).is_some_and(Raft::takes_proposals);
@@ -106,10 +117,8 @@ impl Elastic {
         if leader != own && members.is_voter(own) {
             return self.act_and_pause(Effect::Transfer { node: leader, to: Some(own) });
         }
-        if !self.visible
-            && let Some(to) = self.successor(leader, view)
-            && self.is_visible(to) == Some(true)
-            && self.version_of(to) >= self.version
+        if let Some(to) = self.successor(leader, view)
+            && self.offer_turn(to, raft.term())
         {
             return self.act_and_pause(Effect::Transfer { node: leader, to: Some(to) });
         }

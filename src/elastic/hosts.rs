@@ -21,9 +21,10 @@ impl Elastic {
                     self.queue_for_lock(*node);
                 }
                 let nodes = nodes.into_iter().collect();
+                let turn = self.hosts.get(&host).and_then(|known| known.turn).filter(|_| visible);
                 self.hosts.insert(
                     host,
-                    KnownHost { own, nodes, visible, version, heard: self.now, count },
+                    KnownHost { own, nodes, visible, version, heard: self.now, count, turn },
                 );
                 if ask {
                     // The answer waits for a timer. A frozen tab still receives messages, but its

@@ -60,7 +60,7 @@
 //!   application's tab would already run a node of this one.
 //! - *A page that may be frozen releases everything*, the channel included: a message would evict
 //!   it from the back/forward cache. A page that froze without warning is taken for dead after
-//!   five seconds by a tab that waits for it.
+//!   five seconds by a tab that waits for it, or later if that tab is slow itself.
 //!
 //! Files, lower ones first:
 //!
@@ -70,11 +70,13 @@
 //! - `registry`: founding, locks, and a host's own node
 //! - `adoption`: taking over, losing and deleting nodes
 //! - `hosts`: what hosts send each other
+//! - `handover`: when leadership moves to the visible tab
 //! - `controller`: the membership controller, and what to do about silent hosts
 
 mod adoption;
 mod backoff;
 mod controller;
+mod handover;
 mod hosts;
 mod registry;
 mod types;
@@ -84,7 +86,7 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 
 use self::backoff::Backoff;
 pub use self::types::{Body, Effect, Input, Message, Record, Registry, StopReason, View};
-use crate::raft::{Change, Index, NodeId, Raft, Time};
+use crate::raft::{Change, Index, NodeId, Raft, Term, Time};
 use crate::sorted::{SortedMap, SortedSet};
 
 /// How often a host sends a hello while its own node is not a member yet, in ms.
@@ -93,16 +95,12 @@ pub(super) const HELLO_INTERVAL: Time = 300;
 pub(super) const QUERY_INTERVAL: Time = 2_000;
 /// How long the leader's host waits between two changes of leadership or members, in ms.
 pub(super) const CONTROL_PAUSE: Time = 60;
-/// How long work goes unanswered before the host asks the other hosts for a hello, in ms.
-pub(super) const QUERY_AFTER: Time = 2_500;
-/// How long work goes unanswered before the host steals the locks of silent hosts, in ms.
-pub(super) const STEAL_AFTER: Time = 5_000;
+/// How long work goes unanswered before the host asks the other hosts for a hello, in ms. After the
+/// same time again, it steals the locks of the silent ones. A slow host adds its slack to both.
+const QUERY_AFTER: Time = 2_500;
 /// A host that is called this much later than its deadline takes itself to have been frozen, in ms.
+/// A slow host adds its slack.
 pub(super) const FROZEN_AFTER: Time = 1_500;
-/// The last 16 bits of a host's number say that its states are what JSON gives back, without
-/// properties that are `undefined`. Nothing here reads them, but a tab of 0.5.0 tests for them: without
-/// them it rejects states with such properties.
-const SAYS_AS_JSON: u64 = 0x4a53;
 /// The most nodes that a hello may name. A hello with more is ignored.
 const MAX_NODES: usize = 1_024;
 
@@ -149,6 +147,13 @@ pub(super) enum NextStep {
     Wait,
 }
 
+/// When a visible tab was first offered the leadership, or was first known to lead.
+#[derive(Clone, Copy, Debug)]
+struct Turn {
+    term: Term,
+    since: Time,
+}
+
 /// What this host knows of another one.
 #[derive(Clone, Debug)]
 pub(super) struct KnownHost {
@@ -164,13 +169,15 @@ pub(super) struct KnownHost {
     pub(super) heard: Time,
     /// The number of its last hello: see [`Message::count`].
     pub(super) count: u64,
+    /// Its turn to lead, if it has had one since its tab was shown.
+    turn: Option<Turn>,
 }
 
 /// One host's part in an elastic cluster.
 #[derive(Clone, Debug)]
 pub struct Elastic {
     rng: Xoshiro256PlusPlus,
-    /// This host's number, drawn anew at every start (`draw_number`).
+    /// This host's number, drawn anew at every start.
     host: u64,
     /// The version of the application that this host runs.
     version: u32,
@@ -218,6 +225,10 @@ pub struct Elastic {
     /// Work that the cluster does not answer: since when, the commit index at that time, and
     /// whether the other hosts have been asked for a hello.
     pub(super) unanswered: Option<(Time, Index, bool)>,
+    /// The own node's [`Raft::slack`].
+    slack: Time,
+    /// How many jobs of the application keep the leadership here ([`Input::Pin`]).
+    pins: usize,
     /// The effects of the present call.
     pub(super) out: Vec<Effect>,
 }
@@ -226,7 +237,7 @@ impl Elastic {
     /// A host that has not started. `seed` decides every random choice.
     pub fn new(max_voters: usize, visible: bool, now: Time, seed: u64) -> Self {
         let mut rng = Xoshiro256PlusPlus::seed_from_u64(seed);
-        let host = draw_number(&mut rng);
+        let host = rng.next_u64();
         Self {
             rng,
             host,
@@ -254,6 +265,8 @@ impl Elastic {
             messages_sent: 0,
             next_control: None,
             unanswered: None,
+            slack: 0,
+            pins: 0,
             out: Vec::new(),
         }
     }
@@ -316,12 +329,9 @@ impl Elastic {
         if self.phase != Phase::Running {
             return self.next_start;
         }
-        let unanswered = self
-            .unanswered
-            .map(|(since, _, asked)| since + if asked { STEAL_AFTER } else { QUERY_AFTER });
         let others =
             [self.next_hello, self.next_query, self.next_look, self.next_control, self.next_try];
-        others.into_iter().chain([unanswered]).flatten().min()
+        others.into_iter().chain([self.unanswered_deadline()]).flatten().min()
     }
 
     /// Whether to call with [`Input::Changed`], because work has begun to wait for an answer or no
@@ -371,6 +381,8 @@ impl Elastic {
                     self.announce_soon();
                 }
             }
+            Input::Pin => self.pins += 1,
+            Input::Unpin => self.pins = self.pins.saturating_sub(1),
             Input::Suspend => self.suspend(view),
             Input::Destroy => {
                 self.out.push(Effect::Broadcast(Body::Destroyed));
@@ -390,12 +402,8 @@ impl Elastic {
         self.queue_for_members(view);
         self.delete_removed(view);
         self.check_unanswered(view);
+        self.note_leader(view);
         self.control(view);
         self.announce_until_settled(view);
     }
-}
-
-/// Draws a host's number: random bits, and [`SAYS_AS_JSON`].
-fn draw_number(rng: &mut impl Rng) -> u64 {
-    rng.next_u64() & !0xffff | SAYS_AS_JSON
 }

@@ -5,7 +5,7 @@ use rand::{Rng, RngExt};
 
 use super::backoff::FIRST_PAUSE;
 use super::types::{Effect, Registry, StopReason, View};
-use super::{Elastic, LockState, Phase, draw_number};
+use super::{Elastic, LockState, Phase};
 use crate::mistakes::{Mistake, made};
 use crate::raft::{Entry, HardState, Member, Members, NodeId, Payload, Position, Saved, Time};
 
@@ -14,7 +14,7 @@ impl Elastic {
         if self.phase == Phase::Idle {
             self.next_start = None;
             self.phase = Phase::Reading;
-            self.host = draw_number(&mut self.rng);
+            self.host = self.rng.next_u64();
             self.out.push(Effect::ReadRegistry);
         }
     }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::raft::{Change, NodeId, Raft, Saved};
+use crate::raft::{Change, NodeId, Raft, Saved, Time};
 
 /// The one record of a cluster that all its hosts share.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -133,6 +133,11 @@ pub enum Input {
     Changed,
     /// Whether the user can see the tab.
     Visible(bool),
+    /// The application starts a job that a change of leader would repeat. Until [`Input::Unpin`],
+    /// leadership does not move to a visible tab.
+    Pin,
+    /// One such job has ended.
+    Unpin,
     /// Stop every node and release every lock, until the next [`Input::Start`].
     Suspend,
     /// End the cluster and delete its storage.
@@ -177,7 +182,12 @@ pub enum Effect {
     /// Queue for a lock.
     AwaitLock(NodeId),
     /// Take a lock away from the host that has it.
-    StealLock(NodeId),
+    StealLock {
+        /// The node.
+        node: NodeId,
+        /// A page that needs longer than this to get to it was frozen, and must not do it, in ms.
+        longest_delay: Time,
+    },
     /// Release a lock, or leave its queue.
     Unlock(NodeId),
     /// Release every lock and leave every queue.

@@ -112,6 +112,16 @@ impl CoreNode {
         self.0.broadcast(json)
     }
 
+    /// See [`WebHost::pin`].
+    pub fn pin(&self) -> bool {
+        self.0.pin()
+    }
+
+    /// See [`WebHost::unpin`].
+    pub fn unpin(&self) {
+        self.0.unpin();
+    }
+
     /// A frame has arrived.
     pub fn receive(&self, frame: Vec<u8>) {
         self.0.receive(frame);

@@ -324,11 +324,6 @@ fn a_node_is_visible_if_the_tab_is_whose_own_node_it_is() {
 }
 
 #[test]
-fn a_host_number_has_the_mark_that_tabs_of_the_previous_release_test_for() {
-    assert_eq!(Rig::new(2).elastic.message_of(Body::Goodbye).host & 0xffff, 0x4a53);
-}
-
-#[test]
 fn a_host_ignores_its_own_messages_and_a_suspended_host_ignores_all() {
     let mut rig = Rig::settled(&[2]);
     let own = rig.elastic.message_of(hello(9, &[9]));

@@ -203,6 +203,10 @@ fn remove(id: NodeId) -> String {
     change(raft::Change::Remove(id))
 }
 
+fn steal(node: NodeId) -> String {
+    format!("{:?}", Effect::StealLock { node, longest_delay: 1_500 })
+}
+
 fn transfer(node: NodeId, to: Option<NodeId>) -> String {
     format!("{:?}", Effect::Transfer { node, to })
 }
@@ -267,11 +271,11 @@ fn work_without_an_answer_makes_the_host_ask_after_2500_ms_and_steal_locks_after
     assert_eq!(rig.at(BEGIN + 4_999, Input::Tick), NOTHING);
     // Host 30 answers, so only the node of host 20 is taken over.
     assert_eq!(rig.hello(&[3]), NOTHING);
-    assert_eq!(rig.at(BEGIN + 5_000, Input::Tick), ["StealLock(2)"]);
+    assert_eq!(rig.at(BEGIN + 5_000, Input::Tick), [steal(2)]);
     // The cluster gets the same time again.
     assert_eq!(rig.elastic.deadline(), Some(BEGIN + 7_500));
     assert_eq!(rig.at(BEGIN + 7_500, Input::Tick), asks());
-    assert_eq!(rig.at(BEGIN + 10_000, Input::Tick), ["StealLock(2)", "StealLock(3)"]);
+    assert_eq!(rig.at(BEGIN + 10_000, Input::Tick), [steal(2), steal(3)]);
 }
 
 #[test]
@@ -529,6 +533,76 @@ fn a_hidden_leader_hands_leadership_to_a_voter_of_a_visible_tab() {
     rig.hello_from(&[3], false);
     rig.nodes.rafts.insert(1, raft);
     assert_eq!(rig.give(Input::Visible(false)), [promote(2)]);
+}
+
+/// The host of [`leading`]. Only the tab of node 2 is visible among the others.
+fn beside_a_visible_tab() -> Rig {
+    let mut rig = leading(&[2, 3]);
+    rig.hello_from(&[3], false);
+    rig
+}
+
+#[test]
+fn a_hidden_leader_keeps_the_leadership_until_its_last_job_has_ended() {
+    let mut rig = beside_a_visible_tab();
+    rig.give(Input::Pin);
+    rig.give(Input::Pin);
+    assert_eq!(rig.give(Input::Visible(false)), NOTHING);
+    assert_eq!(rig.give(Input::Unpin), NOTHING);
+    assert!(!rig.elastic.is_handing_over(1));
+    assert_eq!(rig.give(Input::Unpin), [transfer(1, Some(2))]);
+    assert!(rig.elastic.is_handing_over(1));
+}
+
+#[test]
+fn a_visible_tab_that_does_not_take_over_is_asked_for_5000_ms_each_time_it_is_shown() {
+    let mut rig = beside_a_visible_tab();
+    rig.give(Input::Visible(false));
+    assert!(rig.at(BEGIN + 4_900, Input::Tick).contains(&transfer(1, Some(2))));
+    assert_eq!(rig.at(BEGIN + 5_000, Input::Tick), NOTHING);
+    assert!(!rig.elastic.is_handing_over(1));
+    assert_eq!(rig.hello(&[2]), NOTHING);
+    rig.hello_from(&[2], false);
+    assert_eq!(rig.hello(&[2]), [transfer(1, Some(2))]);
+}
+
+#[test]
+fn a_visible_tab_that_was_replaced_as_the_leader_does_not_get_the_leadership_back() {
+    let mut rig = following();
+    rig.hello_from(&[3], false);
+    rig.give(Input::Visible(false));
+    rig.give(Input::Tick);
+    // Node 2 is blocked, and node 3 elects node 1.
+    rig.now = BEGIN + 501;
+    let raft = rig.nodes.rafts.get_mut(&1).expect("it runs");
+    handle(raft, rig.now, raft::Input::Tick);
+    for body in
+        [raft::Body::PreVoteReply { granted: true }, raft::Body::VoteReply { granted: true }]
+    {
+        let message = raft::Message { term: 2, body };
+        handle(raft, rig.now, raft::Input::Receive { from: 3, message });
+    }
+    assert!(raft.is_leader());
+    assert_eq!(rig.give(Input::Changed), NOTHING);
+    assert!(!rig.elastic.is_handing_over(2));
+}
+
+#[test]
+fn a_slow_host_waits_longer_before_it_asks_and_before_it_steals() {
+    let mut rig = waiting();
+    let config = Config { is_tab: true, ..Config::new(1, members(&[1, 2, 3], &[])) };
+    let mut raft = Raft::new(config, Saved::default(), BEGIN, 1);
+    append(&mut raft, BEGIN, 0, Vec::new());
+    let blocked_until = raft.deadline() + 500;
+    handle(&mut raft, blocked_until, raft::Input::Tick);
+    assert_eq!(raft.slack(), 2_000);
+    rig.nodes.rafts.insert(1, raft);
+    assert_eq!(rig.at(BEGIN + 4_499, Input::Tick), NOTHING);
+    assert_eq!(rig.at(BEGIN + 4_500, Input::Tick), asks());
+    rig.hello(&[3]);
+    assert_eq!(rig.at(BEGIN + 8_999, Input::Tick), NOTHING);
+    let steal = Effect::StealLock { node: 2, longest_delay: 3_500 };
+    assert_eq!(rig.at(BEGIN + 9_000, Input::Tick), [format!("{steal:?}")]);
 }
 
 #[test]

@@ -128,7 +128,7 @@ impl World {
             Effect::Keep(_) | Effect::Disconnect => {}
             Effect::Elastic { effect, .. } => {
                 note!(self, "tab {} requests {effect:?}", page.0);
-                self.stats.stolen += u64::from(matches!(effect, elastic::Effect::StealLock(_)));
+                self.stats.stolen += u64::from(matches!(effect, elastic::Effect::StealLock { .. }));
             }
         }
         if let Some(database) = self.browser.ask(page, effect) {

@@ -180,6 +180,23 @@ impl<S: Clone + PartialEq> Host<S> {
         self.client.read(ticket);
     }
 
+    /// The application wants to start a job that a change of leader would repeat. Returns whether it
+    /// may: not while leadership is moving to another tab. If so, [`Host::unpin`] must follow.
+    #[must_use]
+    pub fn pin(&mut self, now: Time) -> bool {
+        let term = self.own().and_then(Node::raft).map_or(0, Raft::term);
+        let may = !self.elastic().is_some_and(|it| it.is_handing_over(term));
+        if may {
+            self.cluster(now, Event::Elastic(elastic::Input::Pin));
+        }
+        may
+    }
+
+    /// Such a job has ended. [`Input::Tick`] is due after both calls.
+    pub fn unpin(&mut self, now: Time) {
+        self.cluster(now, Event::Elastic(elastic::Input::Unpin));
+    }
+
     /// The client, for its journals. Follow a change with [`Input::Asked`].
     pub fn client_mut(&mut self) -> &mut Client {
         &mut self.client

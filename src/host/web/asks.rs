@@ -21,7 +21,7 @@ pub(super) fn write_ask(effect: elastic::Effect) -> Option<(&'static str, NodeId
         Ask::Register { node, incarnation } => ("register", node, hex(incarnation)),
         Ask::TryLock(node) => ("try", node, JsValue::UNDEFINED),
         Ask::AwaitLock(node) => ("await", node, JsValue::UNDEFINED),
-        Ask::StealLock(node) => ("steal", node, JsValue::UNDEFINED),
+        Ask::StealLock { node, longest_delay } => ("steal", node, (longest_delay as f64).into()),
         Ask::Unlock(node) => ("unlock", node, JsValue::UNDEFINED),
         Ask::UnlockAll => ("unlockAll", 0, JsValue::UNDEFINED),
         Ask::Load(node) => ("load", node, JsValue::UNDEFINED),

@@ -347,6 +347,19 @@ impl WebHost {
         is_sent
     }
 
+    /// See [`Host::pin`].
+    pub fn pin(&self) -> bool {
+        let may = self.core.borrow_mut().pin(now());
+        self.enqueue(Input::Tick);
+        may
+    }
+
+    /// See [`Host::unpin`].
+    pub fn unpin(&self) {
+        self.core.borrow_mut().unpin(now());
+        self.enqueue(Input::Tick);
+    }
+
     fn report_presence(&self, now: Time, at_once: bool) {
         loop {
             let news = self.core.borrow_mut().take_news(now, at_once);

@@ -19,6 +19,8 @@ const RETRIES = { first: 1000, longest: 60_000 }
  */
 const AS_EFFECT = { [Symbol.for('conflux.effect')]: true }
 const LONGEST_TIMER = 60_000
+/** How often a job tries to start while the leadership is moving to another tab, in ms. */
+const HANDOVER_POLL = 100
 /** With its offset, so that it means the same on every node. */
 const ISO_TIME = /^\d{4}-\d\d-\d\dT.*(Z|[+-]\d\d:\d\d)$/
 
@@ -116,7 +118,8 @@ class Effects {
     const next = this.next()
     if (next === undefined) return undefined
     // The clock may be corrected meanwhile.
-    this.#timer = setTimeout(() => this.update(), Math.min(next - now, LONGEST_TIMER))
+    const pause = next <= now ? HANDOVER_POLL : Math.min(next - now, LONGEST_TIMER)
+    this.#timer = setTimeout(() => this.update(), pause)
     return undefined
   }
 
@@ -196,9 +199,13 @@ class Effects {
       this.#hasUnstableIds = true
       return
     }
+    // Another leader would run the job again, until its result is committed.
+    const context = contextOf(this.#node)
+    if (context && !context.core.pin()) return
     const job = new AbortController()
     this.#jobs.set(id, job)
     await this.#work(id, job.signal)
+    context?.core.unpin()
     if (this.#jobs.get(id) !== job) return
     this.#jobs.delete(id)
     this.update()

@@ -59,6 +59,7 @@ export const stoppedCore = (context, { error, status, close }) => {
     lastSaved: () => [],
     predictions: () => [],
     broadcast: () => false,
+    pin: () => false,
     isNearLimit: () => false,
     mustRestart: () => false,
     isWhole: cannotDecode,

@@ -3,9 +3,6 @@ import { requestLock } from '../common/web-lock.js'
 
 /** @import { Answers } from '../types/asks.js' */
 
-/** A later answer from the lock manager means that this page was frozen, in ms. */
-const MAX_DELAY = 1_500
-
 export class Locks {
   #cluster
   #answer
@@ -44,8 +41,10 @@ export class Locks {
    * @param {'try' | 'await' | 'steal'} how
    * @param {number} generation
    * @param {string} node
+   * @param {number} maxDelay For `steal`, in ms: a later answer from the lock manager means that
+   *   this page was frozen.
    */
-  ask(how, generation, node) {
+  ask(how, generation, node, maxDelay) {
     this.#generation = generation
     if (how !== 'steal') return this.#request(how, generation, node)
     // A frozen page still gets its worker's timers, and sees all other pages as silent. It must not
@@ -57,7 +56,7 @@ export class Locks {
         generation === this.#generation &&
         waiting === this.#waiting.get(node) &&
         !this.#held.has(node)
-      if (isWanted && performance.now() < asked + MAX_DELAY) this.#request(how, generation, node)
+      if (isWanted && performance.now() < asked + maxDelay) this.#request(how, generation, node)
     }
     navigator.locks.query().then(steal, steal)
   }

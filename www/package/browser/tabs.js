@@ -179,7 +179,7 @@ export class Tabs {
       case 'try':
       case 'await':
       case 'steal':
-        return this.#locks.ask(what, generation, node)
+        return this.#locks.ask(what, generation, node, value)
       case 'unlock':
         // A write that has failed must not be followed by others. Whoever has the lock next reads
         // anew.

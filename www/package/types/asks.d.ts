@@ -27,7 +27,8 @@ export interface Asks {
    */
   try: undefined
   await: undefined
-  steal: undefined
+  /** Nothing is taken if the lock manager needs more than so many ms to answer. */
+  steal: number
   unlock: undefined
   unlockAll: undefined
 }
@@ -142,6 +143,9 @@ export interface CoreNode extends Core {
   read(ticket: number): void
   present(json: string): void
   broadcast(json: string): boolean
+  /** Keeps the leadership in this tab until `unpin`. Returns `false` if it is already moving. */
+  pin(): boolean
+  unpin(): void
   receive(frame: Uint8Array): void
   changed(): void
   limit(max: number): void

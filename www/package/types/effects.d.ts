@@ -19,8 +19,9 @@ export interface EffectOptions<State, M extends Methods, Item extends { id: stri
    * Runs one effect. If it throws or rejects, it is retried with backoff. On a server the error goes
    * to `onError`, and elsewhere it is reported as uncaught.
    *
-   * An effect can run twice if its node crashes, closes or loses its role, so use `item.id` as an
-   * idempotency key. Pass `signal` to `fetch`: it aborts when another node takes over.
+   * An effect can run twice if its node crashes, closes or is replaced, so use `item.id` as an
+   * idempotency key. Switching tabs does not repeat it. Pass `signal` to `fetch`: it aborts when
+   * another node takes over.
    */
   run(item: Item, signal: AbortSignal): unknown
   /**

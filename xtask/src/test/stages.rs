@@ -74,7 +74,8 @@ const SEEDS: [(&str, &str); 33] = [
     ("relay/nothing-vanishes.", "200"),
     ("browser/nothing-vanishes", "30"),
 ];
-const IN_CHROMIUM: &[&str] = &["browser/crashes.", "browser/elastic.", "browser/tabs."];
+const IN_CHROMIUM: &[&str] =
+    &["browser/crashes.", "browser/elastic.", "browser/leadership.", "browser/tabs."];
 const IN_ALL_ENGINES: &[&str] = &[
     "browser/crashes.",
     "browser/elastic.",
@@ -89,6 +90,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/last-click.",
     "browser/offline.",
     "browser/handover.",
+    "browser/leadership.",
     "browser/unsent.",
     "browser/background.",
     "browser/users.",
