@@ -3,7 +3,7 @@
 mod seeds;
 
 use conflux_sim::plan::{Plan, Simulator};
-use conflux_sim::tabs::run;
+use conflux_sim::tabs::{run, run_slow};
 
 use crate::seeds::{pass, seeds};
 
@@ -48,4 +48,15 @@ fn the_same_seed_gives_the_same_trace() {
     assert!(one.trace.len() > 1_000, "the trace is long enough to compare");
     assert!(one.stats.died > 0 && one.stats.adopted > 0, "tabs die and nodes are taken over");
     assert_eq!((one.stats, one.trace), (other.stats, other.trace));
+}
+
+#[test]
+fn slow_tabs_keep_their_leader_and_their_locks() {
+    for task in [200_000, 800_000, 3_000_000] {
+        for seed in 1..=20 {
+            let stats = run_slow(seed, task, 75 * task).expect("all work settles");
+            assert_eq!((stats.elections, stats.stolen), (0, 0), "tasks of {task} µs, seed {seed}");
+            assert!(stats.long_tasks > 100 && stats.ops > 100, "seed {seed}: {stats}");
+        }
+    }
 }

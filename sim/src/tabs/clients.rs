@@ -11,7 +11,8 @@ impl World {
         let pause = self.rng.random_range(0..self.conditions.pause * 2);
         self.schedule(self.now + pause, Event::Client { page });
         let tab = &self.tabs[page.0];
-        if tab.frozen != Frozen::No || tab.core.status().waiting >= MAX_WAITING {
+        let is_awake = tab.frozen == Frozen::No && !self.is_blocked(page);
+        if !is_awake || tab.core.status().waiting >= MAX_WAITING {
             return Ok(());
         }
         if self.rng.random_ratio(1, 8) {

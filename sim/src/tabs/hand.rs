@@ -7,7 +7,7 @@ use crate::watch::{Click, FAULTS_GO_ON, Glance, View, words};
 
 impl Conditions {
     /// Nothing goes wrong. Frames and transactions take so long that somebody can watch them.
-    fn calm() -> Self {
+    pub(super) fn calm() -> Self {
         Self {
             fault_pause: 1,
             pause: 1,

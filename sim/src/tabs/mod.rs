@@ -3,7 +3,7 @@
 //!
 //! Each tab runs the real host core ([`Host`]) and everything below it. Tabs open, close, hide,
 //! crash between any two effects, and freeze, with or without a warning. Tabs lose locks without
-//! notice. All tabs die at once. In a quarter of the runs users end the cluster or delete the site's
+//! notice. Pages are slow. All tabs die at once. In a quarter of the runs users end the cluster or delete the site's
 //! data, and another cluster is founded.
 
 mod clients;
@@ -13,6 +13,7 @@ mod hand;
 mod hangs;
 mod incarnations;
 mod pages;
+mod slow;
 mod stats;
 mod storage;
 mod view;
@@ -34,6 +35,8 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 use self::endings::Endings;
 use self::hangs::Hangs;
 use self::incarnations::Incarnations;
+use self::slow::SlowPages;
+pub use self::slow::run_slow;
 pub use self::stats::{Report, Stats};
 use crate::browser::{Answer, Browser, Database, Page, Request, Task};
 use crate::clock::{Clock, Micros};
@@ -95,6 +98,10 @@ enum Event {
     },
     /// Storage stops answering a tab.
     Hang,
+    /// A long task of a slow page begins or ends.
+    LongTask {
+        page: Page,
+    },
     /// The user goes to another page.
     Leave {
         page: Page,
@@ -131,7 +138,7 @@ struct Tab {
     /// When the timer fires that is set, in simulated time.
     timer: Option<Micros>,
     frozen: Frozen,
-    /// The inputs that came while the tab was frozen.
+    /// The inputs that came while the tab was frozen, or in a long task.
     stash: Vec<Input<State>>,
     /// The ids for which it receives frames.
     listens: BTreeSet<String>,
@@ -195,6 +202,8 @@ pub(crate) struct World {
     endings: Option<Endings>,
     /// Which tabs storage does not answer, if that happens in this run.
     hangs: Option<Hangs>,
+    /// Which pages are slow, if any are in this run.
+    slow: Option<SlowPages>,
     history: History,
     /// The newest version of the application.
     release: u32,
@@ -222,7 +231,7 @@ pub fn run(plan: &Plan) -> Report {
     let failure = failure(|| world.run());
     world.stats.time = world.now;
     world.stats.committed = world.incarnations.all().map(Invariants::committed).sum();
-    world.stats.elections = world.incarnations.all().map(|all| all.elections() as u64).sum();
+    world.stats.elections = world.elections();
     let (nodes, faults) = (0, Faults::default());
     Report { plan: plan.clone(), failure, stats: world.stats, nodes, faults, trace: world.trace }
 }
@@ -260,6 +269,7 @@ impl World {
         let mut world = Self {
             endings: Endings::draw(plan.seed),
             hangs: Hangs::draw(plan.seed),
+            slow: SlowPages::draw(plan.seed),
             ..Self::empty(rng, plan.clone(), conditions)
         };
         for _ in 0..world.rng.random_range(1..=5) {
@@ -294,6 +304,7 @@ impl World {
             incarnations: Incarnations::default(),
             endings: None,
             hangs: None,
+            slow: None,
             history: History::default(),
             release: 1,
             pages: 0,
@@ -355,9 +366,15 @@ impl World {
                 self.hang();
                 Ok(())
             }
+            Event::LongTask { page } => self.long_task(page),
             Event::Leave { page } => self.leave(page),
             Event::Reload { page } => self.reload(page),
         }
+    }
+
+    /// How many terms had a leader.
+    fn elections(&self) -> u64 {
+        self.incarnations.all().map(|all| all.elections() as u64).sum()
     }
 
     /// Counts one more effect. `false` if the tab dies instead of performing it.

@@ -88,6 +88,7 @@ impl World {
         if !self.by_hand {
             self.schedule(self.now + pause, Event::Client { page: (at, page) });
         }
+        self.draw_speed((at, page));
         self.feed(at, Input::Start)
     }
 
@@ -175,18 +176,19 @@ impl World {
         self.tabs[tab].open && self.tabs[tab].page == page
     }
 
-    /// Gives an input to a page. A frozen page gets it when it thaws.
+    /// Gives an input to a page. A frozen page gets it when it thaws, and a slow one after its task.
     pub(super) fn give(&mut self, page: Page, input: Input<State>) -> Check {
         if !self.is_current(page) {
             return Ok(());
         }
+        let is_blocked = self.is_blocked(page);
         let tab = &mut self.tabs[page.0];
         let waits = match tab.frozen {
             Frozen::No => false,
             Frozen::AllButFrames => !matches!(input, Input::Frame(_)),
             Frozen::Suspended | Frozen::Everything => true,
         };
-        if waits {
+        if waits || is_blocked {
             tab.stash.push(input);
             return Ok(());
         }

@@ -25,6 +25,8 @@ crate::plan::numbers! {
     cleared: "times site data cleared",
     /// How often storage stopped answering a tab.
     hung: "times storage hung",
+    /// Long tasks of slow pages.
+    long_tasks: "long tasks",
     /// How many clusters were founded.
     founded: "clusters founded",
 }
