@@ -10,6 +10,7 @@ import { createStore } from '/modules/zustand/esm/vanilla.mjs'
 export { logout } from '/pkg/background.js'
 export { openFiles } from '/pkg/files.js'
 export { openHistory, recordHistory } from '/pkg/history.js'
+export { withArgs } from '/pkg/methods.js'
 
 /** Checks that `read` returns a value, now or soon. */
 export const expect = (what, read, expected) => {

@@ -2,12 +2,15 @@
 //
 // These steps write a fixture:
 // - `seed`: in another browser
-// - `write`: in the browser whose storage is kept. With `crashes`, its page never closes.
+// - `write`: in the browser whose storage is kept. With `crashes`, its page never closes. With
+//   `isRetired`, the current build can no longer run it.
 //
-// These check it:
+// These check it, or that of the case in `fixture`:
 // - `offline`: in that browser, without a relay
 // - `online`: in that browser, with the relay
 // - `elsewhere`: in another browser, which sees only what has reached the room
+
+import { afterEdits, beforeEdits, empty, laterRules, newerEdits } from './newer-edits.mjs'
 
 const card = (id, text = id) => ({ id, text })
 const saved = { title: 'Plan', cards: [card('a'), card('b'), card('c')] }
@@ -142,6 +145,57 @@ const openKeys = (app, room, options = { keys: ['title', 'cards'] }) =>
   app.openZustand({ ...app.inRoom(room), offline: 'ann', ...options })
 const movedToSync = { sync: ['title', 'cards'], ...upgraded }
 
+const openAs = (app, room, user, options) =>
+  openLoaded(app, { ...app.inRoom(room, user), ...options })
+
+/** Checks that a user neither sees nor sends the unsent work in a room, and closes their document. */
+const expectForeign = async (app, room, user, count) => {
+  const board = await openAs(app, room, user)
+  await board.ready()
+  const read = () => [board.get(), board.status().pending, board.status().unsentByOthers]
+  await app.expect(`${user} in ${room}`, read, [saved, 0, count])
+  await board.close()
+}
+
+const refusing = {
+  validate: (_change, _state, _performer, { title }) => title !== 'Plan B' || 'Not that title',
+  methods: { book: (seat) => new Error(`Seat ${seat} is taken`) },
+}
+const handedBack = [
+  {
+    code: 'REJECTED',
+    message: 'Not that title',
+    applied: 'no',
+    dropped: [{ path: ['title'], value: 'Plan B' }],
+  },
+  { code: 'METHOD_FAILED', message: 'Seat 7 is taken', applied: 'no', method: 'book', args: [7] },
+]
+const entriesOf = (board) => board.status().handedBack.map(({ id: _, time: __, ...rest }) => rest)
+
+/** A schema that shows what it has got. */
+const spelled = { '~standard': { version: 1, validate: (value) => ({ value: `${value}` }) } }
+const openMarked = (app, room, rules) =>
+  openAs(app, room, 'ann', {
+    initial: { calls: [] },
+    methods: { call: app.withArgs([spelled, spelled, spelled], (...calls) => ({ calls })) },
+    validate: () => true,
+    methodsOnly: ['calls'],
+    ...rules,
+  })
+/** What the app's next build lacks in each room. */
+const lacking = { same: {}, validate: { validate: undefined }, only: { methodsOnly: undefined } }
+const called = { calls: ['undefined', 'null', '7'] }
+
+const openNewer = async (app, merge) =>
+  asStore(await openAs(app, 'newer', 'ann', { initial: empty, merge }))
+/** As JSON, because the order of keys matters. */
+const expectNewer = (app, what, { get, node }, pending) =>
+  app.expect(what, () => [JSON.stringify(get()), node.status().pending, app.rejections], [
+    JSON.stringify(afterEdits),
+    pending,
+    [],
+  ])
+
 export const cases = {
   // Cached rooms and journals, with both kinds of owner.
   documents: unsentEdits(async (app) => [
@@ -166,6 +220,12 @@ export const cases = {
       await app.logout()
       await ofBob.node.close()
       await expectOneMore(app, [await openAsUser(app, 'ann')])
+      const earlierDatabases = async () => {
+        globalThis.document.dispatchEvent(new Event('visibilitychange'))
+        const all = await globalThis.indexedDB.databases()
+        return all.filter(({ name }) => name.startsWith('conflux:queue:ws'))
+      }
+      await app.expect("a room's own database is deleted once it is empty", earlierDatabases, [])
     },
     elsewhere: async (app) =>
       expectSaved(app, 'the room', [await openAsUser(app, 'bob')], withOneMore(edited)),
@@ -194,12 +254,27 @@ export const cases = {
       }),
   },
 
-  'unsent-patches': unsentEdits((app, isOld) =>
-    openBothStores(app, app.inRoom, { offline: 'ann', ...(!isOld && upgraded) }),
-  ),
+  'unsent-patches': {
+    isRetired: true,
+    ...unsentEdits((app, isOld) =>
+      openBothStores(app, app.inRoom, { offline: 'ann', ...(!isOld && upgraded) }),
+    ),
+  },
+
+  'migrated-patches': {
+    isRetired: true,
+    fixture: 'unsent-patches',
+    async online(app) {
+      const shout = (board) => ({ ...board, title: board.title.toUpperCase() })
+      const migrate = (old) => (old.board ? { board: shout(old.board) } : shout(old))
+      const stores = openBothStores(app, app.inRoom, { offline: 'ann', ...upgraded, migrate })
+      await expectOneMore(app, stores, shout(edited))
+    },
+  },
 
   // A saved state, and patches behind it.
   'tab-patches': {
+    isRetired: true,
     crashes: true,
     async write(app) {
       const stores = openBothStores(app, app.inTabs)
@@ -208,7 +283,15 @@ export const cases = {
       await writeEdits(app, stores)
       await Promise.all(stores.map(({ node }) => node.settled()))
     },
-    offline: (app) => expectOneMore(app, openBothStores(app, app.inTabs, upgraded)),
+    async offline(app) {
+      for (const { node } of openBothStores(app, app.inTabs)) {
+        const { code, message } = await node.ready.catch((error) => error)
+        const read = () => [code, /increase `version`/.test(message)]
+        await app.expect('without a higher `version`', read, ['CANNOT_LOAD', true])
+        await node.close()
+      }
+      await expectOneMore(app, openBothStores(app, app.inTabs, upgraded))
+    },
   },
 
   // A document between tabs, with its history and a file.
@@ -300,6 +383,7 @@ export const cases = {
 
   // A cluster of `reduxOptions` and `createStore`: a saved state, and an action behind it.
   'redux-options': {
+    isRetired: true,
     crashes: true,
     async write(app) {
       const store = app.openReplicated(app.inTabs('todos'))
@@ -318,6 +402,7 @@ export const cases = {
 
   // Zustand's plain `set` on `keys`: a saved state, and actions behind it. The app moves to `sync`.
   'tab-plain-set': {
+    isRetired: true,
     crashes: true,
     async write(app) {
       const store = app.openZustand({ ...app.inTabs('keys'), keys: ['title', 'cards'] })
@@ -333,6 +418,7 @@ export const cases = {
   // The same `set`, unsent. The app either keeps its keys and edits them with
   // operations, or moves them to `sync`.
   'plain-set': {
+    isRetired: true,
     async write(app) {
       const stores = [openKeys(app, 'keys'), openKeys(app, 'moved')]
       await writeSaved(stores)
@@ -354,5 +440,125 @@ export const cases = {
     },
     elsewhere: (app) =>
       expectSaved(app, 'the room', [openKeys(app, 'keys')], { ...saved, title: 'Plan B!' }),
+  },
+
+  // An edit from before any token, which is that of the next user, Bob. Then Ann's edits, with an
+  // `offline` name that is bound to her.
+  owners: {
+    async seed(app) {
+      await writeSaved([asStore(await openAs(app, 'early')), asStore(await openAs(app, 'named'))])
+      await app.pause()
+    },
+    async write(app) {
+      const early = await openLoaded(app, app.inRoom('early', null))
+      early.set(oneMore)
+      await app.pause()
+      await early.close()
+      const ofBob = await openAs(app, 'other', 'bob')
+      await ofBob.ready()
+      await ofBob.close()
+      const named = await openAs(app, 'named', 'ann', { offline: 'laptop' })
+      await named.ready()
+      await app.goOffline(named.node)
+      await writeEdits(app, [asStore(named)])
+      await app.pause()
+    },
+    async offline(app) {
+      const lists = () => Promise.all(['ann', 'bob'].map(app.unsentOf))
+      await app.expect('whose work it is', lists, [
+        [{ room: 'named', pending: 3 }],
+        [{ room: 'early', pending: 1 }],
+      ])
+      const named = await openAs(app, 'named', 'ann', { offline: 'laptop' })
+      await app.expect("the name's room", named.get, edited)
+    },
+    async online(app) {
+      await expectForeign(app, 'early', 'ann', 1)
+      await expectForeign(app, 'named', 'bob', 3)
+      const early = await openAs(app, 'early', 'bob')
+      await expectSaved(app, "Bob's edit", [asStore(early)], withOneMore(saved))
+      await early.close()
+      await expectOneMore(app, [asStore(await openAs(app, 'named'))])
+    },
+    async elsewhere(app) {
+      await expectSaved(app, 'early', [asStore(await openAs(app, 'early'))], withOneMore(saved))
+      await expectSaved(app, 'named', [asStore(await openAs(app, 'named'))], withOneMore(edited))
+    },
+  },
+
+  // A rejected edit and a rejected call, which Ann has not dismissed.
+  'handed-back': {
+    async write(app) {
+      const board = await openAs(app, 'refusing', 'ann', refusing)
+      await board.ready()
+      board.set('title', 'Plan B')
+      await board.settled()
+      board.perform('book', [7])
+      await app.expect('the entries', () => entriesOf(board), handedBack)
+      await app.pause()
+    },
+    async offline(app) {
+      const board = await openAs(app, 'refusing', 'ann', refusing)
+      await app.expect('the entries', () => entriesOf(board), handedBack)
+    },
+    async online(app) {
+      const ofBob = await openAs(app, 'refusing', 'bob', refusing)
+      await ofBob.ready()
+      await app.expect('another user has none', () => entriesOf(ofBob), [])
+      await ofBob.close()
+      const board = await openAs(app, 'refusing', 'ann', refusing)
+      await app.expect('the entries', () => entriesOf(board), handedBack)
+      board.status().handedBack[0].dismiss()
+      await app.expect('one is dismissed', () => entriesOf(board), handedBack.slice(1))
+    },
+  },
+
+  // Unsent calls that name their page's rules and their `undefined` arguments. One has expired.
+  marks: {
+    async write(app) {
+      const boards = await Promise.all(Object.keys(lacking).map((room) => openMarked(app, room)))
+      await Promise.all(boards.map((board) => board.ready()))
+      await app.goOffline(...boards.map(({ node }) => node))
+      for (const board of boards) board.perform('call', [undefined, null, 7])
+      await app.pause()
+      // So that the deadline has passed on any later day.
+      Date.now = () => Date.UTC(2025, 0)
+      boards[0].perform('call', ['too', 'late', 8], { timeout: 60_000 })
+      await app.pause()
+    },
+    async online(app) {
+      const rooms = Object.entries(lacking)
+      const boards = await Promise.all(rooms.map((it) => openMarked(app, ...it)))
+      const outcomeOf = (board) => [board.get(), entriesOf(board).map(({ code }) => code)]
+      await app.expect('the outcomes', () => boards.map(outcomeOf), [
+        [called, ['NOT_SENT']],
+        [{ calls: [] }, ['INVALID_OPTIONS']],
+        [{ calls: [] }, ['INVALID_OPTIONS']],
+      ])
+      await boards[0].settled()
+    },
+    elsewhere: async (app) =>
+      expectSaved(app, 'the room', [asStore(await openMarked(app, 'same'))], called),
+  },
+
+  // The edits of newer-edits.mjs, unsent. The room does not have their rules yet.
+  'newer-edits': {
+    async seed(app) {
+      const { node, edit } = await openNewer(app)
+      await node.ready
+      edit(beforeEdits)
+      await app.pause()
+    },
+    async write(app) {
+      const { node, edit } = await openNewer(app, laterRules)
+      await node.ready
+      await app.goOffline(node)
+      for (const change of newerEdits) await app.pause(50).then(() => edit(change))
+      await app.pause()
+    },
+    offline: async (app) =>
+      expectNewer(app, 'the cached room', await openNewer(app, laterRules), newerEdits.length),
+    online: async (app) => expectNewer(app, 'the saved edits', await openNewer(app, laterRules), 0),
+    elsewhere: async (app) => expectNewer(app, 'the room', await openNewer(app, laterRules), 0),
   },
 }

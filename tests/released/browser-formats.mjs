@@ -2,9 +2,10 @@
 // browser's storage, and the relay's folder if the case has a room.
 //   node browser-formats.mjs --package=FOLDER --relay=PROGRAM --demo=FOLDER --in=FOLDER [--modules=FOLDER] [--only=CASE] [--make=yes]
 // `modules` also needs redux and zustand. Exits with 1 if something is missing.
+import { existsSync } from 'node:fs'
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { cases } from './browser-cases.mjs'
 import {
@@ -45,7 +46,7 @@ const newProfile = async () => {
   const context = await chromium.newContext()
   await context.exposeFunction('stopRelay', stopRelay)
   await context.exposeFunction('fetchToken', (room, sub) =>
-    running ? signToken({ key, room, sub, role: 'write' }) : null,
+    running && sub ? signToken({ key, room, sub, role: 'write' }) : null,
   )
   return context
 }
@@ -60,7 +61,7 @@ const openPage = async (context) => {
 const runStep = async (context, name, step) => {
   const page = await openPage(context)
   const expect = (what, read, expected) => checkSoon(`${name}, ${step}: ${what}`, read, expected)
-  if (name === 'demo') return demoCase[step](page, expect).then(() => page)
+  if (name === 'demo') return demoCase[step](page, expect, basename(at)).then(() => page)
   await page.exposeBinding('expectSoon', (_, what, expected) =>
     expect(what, () => page.evaluate(() => globalThis.readExpected()), expected),
   )
@@ -74,8 +75,10 @@ const runStep = async (context, name, step) => {
   return page
 }
 
+const folderOf = (name) => join(at, 'browser-data', cases[name]?.fixture ?? name)
+
 const runCase = async (name, steps) => {
-  const [kept, data] = [join(at, 'browser-data', name), join(work, name)]
+  const [kept, data] = [folderOf(name), join(work, name)]
   const [profile, other] = [await newProfile(), await newProfile()]
   const run = async (context, step) => steps[step] && (await runStep(context, name, step)).close()
   const startRelay = async () => {
@@ -121,7 +124,8 @@ const runCase = async (name, steps) => {
 }
 
 for (const [name, steps] of Object.entries({ ...cases, demo: demoCase })) {
-  if (only && name !== only) continue
+  const applies = make ? !steps.isRetired : existsSync(folderOf(name))
+  if (only ? name !== only : !applies) continue
   await attempt(name, () => runCase(name, steps))
   await stopRelay()
 }

@@ -1,4 +1,5 @@
-// A case of browser-formats.mjs: a board of the demo, between tabs. Its steps get a Playwright page.
+// A case of browser-formats.mjs: a board of the demo, between tabs. Its steps get a Playwright page,
+// and the release that has written the board.
 
 /** A red PNG of 3 × 2 pixels. */
 const PHOTO =
@@ -39,15 +40,24 @@ const readBoard = async () => {
 }
 
 const board = {
-  // The pointer is on whole pixels, so the points are rounded.
-  strokes: [[100, 601, 100, 601, 301, 601, 501, 601]],
+  strokes: [[100, 600, 100, 600, 300, 600, 500, 600]],
   hasInk: [true, false],
   places: [
-    [80, 90],
-    [310, 220],
+    [24, 24],
+    [312, 24],
   ],
   texts: ['Buy milk 🥛', 'A caption'],
   photos: [[3, 2]],
+}
+/** Where an earlier demo has put things. The pointer is on whole pixels, so the points are rounded. */
+const earlier = {
+  c293a28: {
+    strokes: [[100, 601, 100, 601, 301, 601, 501, 601]],
+    places: [
+      [80, 90],
+      [310, 220],
+    ],
+  },
 }
 
 export const demoCase = {
@@ -63,9 +73,9 @@ export const demoCase = {
     await page.waitForTimeout(2000)
   },
 
-  async offline(page, expect) {
+  async offline(page, expect, release) {
     await open(page)
-    await expect('the board', () => page.evaluate(readBoard), board)
+    await expect('the board', () => page.evaluate(readBoard), { ...board, ...earlier[release] })
     await draw(page, [100, 700], [500, 700])
     await page.locator('.photo textarea').fill('A caption, edited')
     const readEdits = async () => {

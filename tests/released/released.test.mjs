@@ -10,12 +10,18 @@ import { promisify } from 'node:util'
 import { needs } from '../needs.mjs'
 import { startPostgres } from '../node/postgres.mjs'
 import { packageDir } from '../node/support.mjs'
-import { cases } from './browser-cases.mjs'
 
 const here = path.dirname(fileURLToPath(import.meta.url))
-const BROWSER_CASES = [...Object.keys(cases), 'demo']
+const inBrowser = (...cases) => cases.map((name) => `browser-data/${name}`)
+const RETIRED_CASES = inBrowser(
+  'unsent-patches',
+  'tab-patches',
+  'redux-options',
+  'tab-plain-set',
+  'plain-set',
+)
 
-/** The fixtures that each release has added, oldest first. Every later release has them too. */
+/** The fixtures that each release has added, oldest first. Later releases have them too. */
 const ADDED = {
   '19dcc8e': ['node-files/one', 'node-files/three', 'chromium-export/databases.json'],
   '1e9ff57': ['node-files/room-copy', 'relay-data/data', 'relay-data/board.room'],
@@ -26,15 +32,34 @@ const ADDED = {
   '802b3c9': ['shared-data/rested', 'shared-data/crashed', 'shared-data/sealed'],
   '430e2c1': ['method-data/rested', 'method-data/crashed'],
   c293a28: [
-    ...BROWSER_CASES.map((name) => `browser-data/${name}`),
+    ...inBrowser(
+      'documents',
+      'logged-out',
+      'kept-states',
+      'tab-history',
+      'files',
+      'unshared',
+      'demo',
+    ),
+    ...RETIRED_CASES,
     'service-data/sqlite',
     'service-data/postgres.sql',
   ],
+  '76d9548': [
+    ...inBrowser('owners', 'handed-back', 'marks', 'newer-edits'),
+    'edit-data/rested',
+    'edit-data/crashed',
+  ],
 }
+/** The fixtures that a release and all later ones cannot write. */
+const DROPPED = { '76d9548': ['app-data', 'document-data', ...RETIRED_CASES] }
 const releases = Object.keys(ADDED)
 /** @param {string} release */
-const fixturesOf = (release) =>
-  releases.slice(0, releases.indexOf(release) + 1).flatMap((name) => ADDED[name])
+const fixturesOf = (release) => {
+  const upToIt = releases.slice(0, releases.indexOf(release) + 1)
+  const dropped = upToIt.flatMap((name) => DROPPED[name] ?? [])
+  return upToIt.flatMap((name) => ADDED[name]).filter((it) => !dropped.includes(it))
+}
 
 it('has every fixture of every release, and none that Git ignores', async () => {
   const entries = await readdir(here, { withFileTypes: true })
@@ -94,19 +119,19 @@ for (const name of releases) {
     },
   )
 
-  if (!has('app-data')) continue
-  it(
-    `opens the store actions, shared text, revocation, idempotency key and performs of ${name}`,
-    { skip: needs('chromium') },
-    async () => {
-      assert.match(await check('app-formats.mjs', name), /^ok +performs in localStorage/m)
-    },
-  )
+  if (has('app-data'))
+    it(
+      `opens the store actions, shared text, revocation, idempotency key and performs of ${name}`,
+      { skip: needs('chromium') },
+      async () => {
+        assert.match(await check('app-formats.mjs', name), /^ok +performs in localStorage/m)
+      },
+    )
 
-  if (!has('document-data')) continue
-  it(`opens the sync patches, Yjs document, collection, history and deleted room of ${name}`, async () => {
-    assert.match(await check('document-formats.mjs', name), /^ok +a deleted room/m)
-  })
+  if (has('document-data'))
+    it(`opens the sync patches, Yjs document, collection, history and deleted room of ${name}`, async () => {
+      assert.match(await check('document-formats.mjs', name), /^ok +a deleted room/m)
+    })
 
   if (!has('server-data')) continue
   it(`opens the merged changes, files and archive of ${name}`, async () => {
@@ -127,7 +152,8 @@ for (const name of releases) {
   it(`opens what ${name} has stored in a browser`, { skip: needs('chromium') }, async () => {
     const demo = path.resolve(process.env.CONFLUX_SITE)
     const output = await check('browser-formats.mjs', name, { demo })
-    for (const it of BROWSER_CASES) assert.match(output, new RegExp(`^ok +${it},`, 'm'))
+    for (const it of fixturesOf(name).filter((it) => it.startsWith('browser-data')))
+      assert.match(output, new RegExp(`^ok +${path.basename(it)},`, 'm'))
   })
 
   const title = `opens the wake-up time, files, profiles and copy of ${name}`
@@ -137,5 +163,10 @@ for (const name of releases) {
   it(`${title} in PostgreSQL`, { skip: needs('postgres') }, async () => {
     const database = await emptyDatabase()
     assert.match(await check('service-formats.mjs', name, { database }), /^ok +its copy/m)
+  })
+
+  if (!has('edit-data')) continue
+  it(`opens the key orders, added rules and bulk changes of ${name}`, async () => {
+    assert.match(await check('edit-formats.mjs', name), /^ok +crashed: more edits merge/m)
   })
 }
