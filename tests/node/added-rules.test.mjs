@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { concurrently, openDocuments } from './documents.mjs'
 import { disk, edit, members, openStore, settle, warnings } from './stores.mjs'
+import { imported as conflux } from './support.mjs'
 
 const initial = { cards: [], likes: 0 }
 const merge = { likes: { kind: 'counter' }, 'cards.**.text': { kind: 'text' } }
@@ -69,4 +70,22 @@ it('a store opens its stored data with them, but not with another kind', async (
     visit({ ...merge, likes: { kind: 'whole' } }),
     /changed at `likes`: raise `version`/,
   )
+})
+
+it('a rule that 0.5.0 has stored with `**` as a plain key is added again, and then merges', async (t) => {
+  const { ann, open } = await openDocuments(t, { initial, merge })
+  ann.set('cards', [{ id: 'a', text: 'Milk' }])
+  await ann.settled()
+  const stored = JSON.stringify(ann.node.getState()).replace('cards..text', 'cards.**.text')
+  assert.match(stored, /"doc\.cards\.\*\*\.text"/)
+  const room = 'of-0.5.0'
+  const reduce = (state = JSON.parse(stored)) => state
+  const founder = conflux({ channel: { name: 'memory', room }, methods: {}, reduce })
+  t.after(() => founder.close())
+  await founder.ready
+  const pages = [await open({ room }), await open({ room })]
+  await founder.close()
+  const write = (page, text) => page.set('cards', [{ id: 'a', text }])
+  await concurrently(...pages, () => [write(pages[0], 'Buy Milk'), write(pages[1], 'Milk today')])
+  assert.deepEqual(pages[0].get().cards, [{ id: 'a', text: 'Buy Milk today' }])
 })

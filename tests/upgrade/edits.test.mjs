@@ -62,13 +62,12 @@ const play = async ([judge, ...users], seed, script) => {
   }
   for (const page of order) {
     page.node.simulate({ isolated: false })
-    await page.node.settled().catch(({ code }) => assert.equal(code, 'OUTDATED'))
+    await page.node.settled()
   }
-  for (let i = 0; i < 2; i++)
-    await settle(judge, ...users).catch(({ code }) => assert.equal(code, 'OUTDATED'))
+  for (let i = 0; i < 2; i++) await settle(judge, ...users)
 }
 
-it('in one room, both builds have the same state until a newer edit ends that', async (t) => {
+it('in one room, both builds have the same state', async (t) => {
   const relay = await startRelay({ args: ['--memory'] })
   t.after(() => relay.stop())
   const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, WebSocket }
@@ -82,12 +81,6 @@ it('in one room, both builds have the same state until a newer edit ends that', 
         const reports = pages.flatMap(({ reports }) => reports.splice(0))
         for (const { code, edits = [] } of reports)
           for (const kind of [code, ...edits.map(({ op }) => op)]) seen.add(kind)
-        const isOutdated = pages.some((page) => page.status().outdated)
-        assert.equal(
-          isOutdated,
-          reports.some((action) => '@@conflux' in action),
-        )
-        if (isOutdated) break
         // With the keys of list items, and the order of properties.
         const stored = new Set(pages.map((page) => JSON.stringify(page.node.getState())))
         assert.deepEqual([seed, step, stored.size], [seed, step, 1])
@@ -178,10 +171,7 @@ it('both reducers give hand-written edits the same result and the same undo', ()
       const undo = random(4) === 0 && undos[random(undos.length || 1)]
       const json = JSON.stringify(undo || { type, label: 'edit', edits })
       const inverses = [before, now].map(({ invert }, i) => invert(JSON.parse(json), states[i]))
-      // This build's undo also restores the order of keys.
-      const [expected, actual] = inverses.map((it) =>
-        it?.[1][0].edits.filter(({ op }) => op !== 'keys'),
-      )
+      const [expected, actual] = inverses.map((it) => it?.[1][0].edits)
       assert.deepEqual([seed, step, actual], [seed, step, expected])
       if (inverses[0]) undos.push(inverses[0][1][0])
       // A node that has loaded the state must get the same result as one that has computed it.

@@ -1,36 +1,30 @@
-// The previous release had no limit on a room's state.
+// A room's snapshot has its first size, which sets the limit of a room that began above `maxStateBytes`.
 import assert from 'node:assert/strict'
 import path from 'node:path'
 import { it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { authorize } from '../relay/app-server.mjs'
 import { serve, text, visit } from '../relay/filling.mjs'
-import { folderWith, numbers } from '../relay/support.mjs'
+import { shared } from '../relay/heavy-changes.mjs'
+import { folderWith } from '../relay/support.mjs'
 import { previous } from './previous.mjs'
 
-it('a room that is above the limit at the upgrade keeps space to work in, but a bounded one', async (t) => {
-  const data = path.join(folderWith(), 'data')
+it('an upgrade gives a room that began above the limit no more space, and no less', async (t) => {
   const { createServer } = await import(pathToFileURL(path.join(previous.packageDir, 'server.js')))
+  const item = (id, length) => ({ id, content: 'x'.repeat(length) })
+  const options = { data: path.join(folderWith(), 'data'), maxStateBytes: 1e6 }
   const methods = {
-    add(id) {
-      return { other: [...this.getProvisionalState().other, { id, content: 'x'.repeat(1e6) }] }
+    add() {
+      return { other: [...this.getState().other, item('added', 300_000)] }
     },
   }
-  const merge = { tags: { kind: 'keyed' }, text: { kind: 'text' } }
-  const shared = { initial: { other: [] }, merge, methods }
-  const old = await createServer({ shared, authorize, data })
+  const seed = () => ({ other: [item('first', 2e6)] })
+  const old = await createServer({ ...options, shared: { ...shared, methods }, authorize, seed })
   t.after(() => old.close())
-  for (const id of numbers(1, 36)) await old.perform('r', 'add', [id])
+  await old.perform('r', 'add', [])
   await old.close()
 
-  const counts = []
-  for (const _ of numbers(1, 3)) {
-    const server = await serve(t, { data })
-    const ann = await visit(t, server)
-    assert.match((await ann.fill(text(700_000))).message, /the room is full/)
-    counts.push(ann.page.get().other.length)
-    await ann.page.close()
-    await server.close()
-  }
-  assert.ok(counts[0] >= 36 + 12 && counts[1] < 36 + 30 && counts[2] === counts[1], `${counts}`)
+  const ann = await visit(t, await serve(t, options))
+  assert.match((await ann.fill(text(50_000))).message, /the room is full/)
+  assert.ok(ann.bytes() > 2.44e6 && ann.bytes() < 2.51e6, `${ann.bytes()} bytes`)
 })

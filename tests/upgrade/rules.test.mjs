@@ -1,4 +1,4 @@
-// A page tells its judge which rules it expects. The previous release neither sends nor reads that.
+// A page tells its judge which rules it expects. Both builds must read each other's marks.
 import assert from 'node:assert/strict'
 import path from 'node:path'
 import { it } from 'node:test'
@@ -19,20 +19,27 @@ const rules = {
 for (const builds of [
   [previous, current],
   [current, previous],
-])
-  it(`the ${builds[0].name} release judges a page with rules of the other`, async (t) => {
+]) {
+  /** A judge of the first build, and a page of the second. */
+  const openRoom = async (t, ofJudge) => {
     const relay = await startRelay({ args: ['--memory'] })
     const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, WebSocket }
     const [pages, rejected] = [[], []]
     t.after(() => Promise.all(pages.map((it) => it.close())).then(() => relay.stop()))
     const onRejected = ({ message }) => rejected.push(message)
-    for (const { packageDir, conflux } of builds) {
+    for (const [i, { packageDir, conflux }] of builds.entries()) {
       const { createShared } = await import(pathToFileURL(path.join(packageDir, 'sharednode.js')))
-      pages.push(createShared({ ...rules, conflux, room: 'rules', channel, onRejected }))
+      const options = { ...rules, ...(i === 0 && ofJudge) }
+      pages.push(createShared({ ...options, conflux, room: 'rules', channel, onRejected }))
       await pages.at(-1).ready()
     }
     const [judge, page] = pages
     assert.equal(judge.node.status().role, 'judge')
+    return { judge, page, rejected }
+  }
+
+  it(`the ${builds[0].name} release judges a page with rules of the other`, async (t) => {
+    const { judge, page, rejected } = await openRoom(t)
     page.set('title', 'Plan')
     await page.perform('call', ['a', undefined])
     page.set('title', 'bad')
@@ -42,7 +49,15 @@ for (const builds of [
     assert.deepEqual([judge.get(), page.get(), rejected], [state, state, ['Not that title']])
   })
 
-it("the previous release gets a rejection's code, although the log lacks its message", async (t) => {
+  it(`a judge of the ${builds[0].name} release that lacks a page's rule rejects its edit`, async (t) => {
+    const { page, rejected } = await openRoom(t, { validate: undefined })
+    page.set('title', 'Plan')
+    await page.settled()
+    assert.match(`${rejected}`, /the page has `validate`, but the server has none/)
+  })
+}
+
+it("the previous release gets a rejection's code and message, although the log lacks the message", async (t) => {
   const refuse = () => Object.assign(new Error('Not that'), { code: 'NO' })
   const { site } = await listening(t, { methods: { ...methods, refuse } })
   const channel = { room: 'r', url: `${site}/conflux`, headers: { cookie: 'ann' }, WebSocket }
@@ -52,7 +67,8 @@ it("the previous release gets a rejection's code, although the log lacks its mes
   for (const value of ['a', 'b']) {
     const calls = [page.perform('refuse', []), page.perform('append', [value])]
     const [refused, appended] = await Promise.allSettled(calls)
-    assert.deepEqual([refused.reason?.code, appended.value], ['NO', value])
+    const { code, message } = refused.reason
+    assert.deepEqual([code, message, appended.value], ['NO', 'Not that', value])
   }
   assert.deepEqual([page.getState(), errors], [['a', 'b'], []])
 })

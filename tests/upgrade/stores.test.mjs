@@ -1,24 +1,17 @@
-// Stores of the previous release beside this build. There, `sync` without `merge` wrote patches, and
-// a plain `set` could change Zustand's `keys`.
+// Stores of the previous release beside this build.
 /* global zustand, store, node, rejected */
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { cp, writeFile } from 'node:fs/promises'
-import { createRequire } from 'node:module'
 import path from 'node:path'
 import { after, describe, it } from 'node:test'
 import { buildSync } from 'esbuild'
-import WebSocket from 'ws'
-import { createStore } from 'zustand/vanilla'
 import { closePage, eventually, launch, openContext, openPage } from '../browser/support.mjs'
-import { openStore, warnings } from '../node/stores.mjs'
 import { packageDir, startRelay } from '../node/support.mjs'
-import { authorize, siteOf } from '../relay/app-server.mjs'
-import { folderWith, eventually as until } from '../relay/support.mjs'
+import { folderWith } from '../relay/support.mjs'
 import { previous } from './previous.mjs'
 
 const BUILDS = { old: previous.packageDir, new: packageDir }
-const NEEDS_VERSION = /earlier Conflux release: increase `version`/
 
 const site = folderWith()
 await writeFile(path.join(site, 'blank.html'), '<!doctype html>')
@@ -34,7 +27,7 @@ const [{ text: library }] = buildSync({
   write: false,
 }).outputFiles
 
-/** Runs in the page. `opened` resolves with `ready`, or with the error. */
+/** Runs in the page. */
 const startStore = async ({ build, room, isDown, hasMigrate, ...options }) => {
   const { default: conflux } = await import(`/${build}/browser.js`)
   const { shared } = await import(`/${build}/zustand.js`)
@@ -61,10 +54,6 @@ const startStore = async ({ build, room, isDown, hasMigrate, ...options }) => {
   )
   globalThis.node = store.conflux.node
   Object.assign(globalThis, {
-    opened: node.ready.then(
-      () => 'ready',
-      ({ code, message }) => `${code}: ${message}`,
-    ),
     add: (id) => store.setState(({ rows }) => ({ rows: [...rows, { id, text: id }] })),
     setNetwork(isUp) {
       isDown = !isUp
@@ -85,9 +74,8 @@ const newDevice = async (t, settings) => {
   }
 }
 
-const opened = (page) => page.evaluate('opened')
 const work = async (page, script) => {
-  assert.equal(await opened(page), 'ready')
+  await page.evaluate('node.ready.then(() => {})')
   await page.evaluate(`${script}; Promise.resolve().then(() => node.settled())`)
   return page
 }
@@ -102,79 +90,22 @@ const rejectedIn = (page) => page.evaluate('rejected')
 
 const PLACES = { tabs: () => ({}), 'a room': () => ({ room: randomUUID() }) }
 
-for (const [name, place] of Object.entries(PLACES)) {
-  describe(`in ${name}`, () => {
-    it('data that was stored without `merge` stays untouched until `version` is higher', async (t) => {
-      const visit = await newDevice(t, place())
-      await leave(await work(await visit('old'), "add('a')"))
-
-      const forgetful = await visit('new')
-      await forgetful.evaluate("add('x')")
-      const error = await opened(forgetful)
-      assert.match(error, NEEDS_VERSION)
-      assert.match(error, /^CANNOT_LOAD/)
-      assert.doesNotMatch(error, /merge/)
-      await eventually(forgetful, 'rejected.length > 0')
-      await leave(forgetful)
-
-      const old = await work(await visit('old'), "add('b')")
-      await shows(old, rowsOf('ab'))
-      await leave(old)
-      await shows(await work(await visit('new', { version: 2 }), "add('c')"), rowsOf('abc'))
+for (const [name, place] of Object.entries(PLACES))
+  for (const builds of [
+    ['old', 'new'],
+    ['new', 'old'],
+  ])
+    it(`in ${name}, both builds share a store, with the ${builds[0]} page first`, async (t) => {
+      const [visit, pages] = [await newDevice(t, place()), []]
+      for (const build of builds) pages.push(await work(await visit(build), `add('${build[0]}')`))
+      await work(pages[0], "add('a')")
+      for (const page of pages) await shows(page, rowsOf([builds[0][0], builds[1][0], 'a']))
     })
-
-    it('an open page without `merge` works beside a new one, until `version` is higher', async (t) => {
-      const visit = await newDevice(t, place())
-      const old = await work(await visit('old'), "add('a')")
-      assert.match(await opened(await visit('new')), NEEDS_VERSION)
-      await work(old, "add('b')")
-
-      const page = await work(await visit('new', { version: 2 }), "add('c')")
-      await eventually(old, "node.status().phase === 'outdated'")
-      await shows(page, rowsOf('abc'))
-      await shows(old, rowsOf('ab'))
-    })
-
-    it("an old page without `merge` refuses a new page's data of the same `version`", async (t) => {
-      const visit = await newDevice(t, place())
-      const page = await work(await visit('new'), "add('a')")
-      assert.match(await opened(await visit('old')), /^CANNOT_LOAD.*raise `version`/)
-      await shows(await work(page, "add('b')"), rowsOf('ab'))
-    })
-
-    it('of an old and a new page that start together without data, only one opens', async (t) => {
-      const visit = await newDevice(t, place())
-      const pages = await Promise.all(['old', 'new'].map((build) => visit(build)))
-      const results = await Promise.all(pages.map(opened))
-      assert.match(results.toSorted().join('\n'), /^CANNOT_LOAD.*`version`.*\nready$/)
-    })
-
-    for (const builds of [
-      ['old', 'new'],
-      ['new', 'old'],
-    ]) {
-      it(`\`merge: true\` and a plain \`set\` on \`keys\` are shared, with the ${builds[0]} page first`, async (t) => {
-        const [withMerge, withKeys] = [await newDevice(t, place()), await newDevice(t, place())]
-        const [merging, keyed] = [{}, {}]
-        for (const build of builds) {
-          const options = build === 'old' ? { merge: true } : {}
-          merging[build] = await work(await withMerge(build, options), `add('${build[0]}')`)
-          keyed[build] = await work(await withKeys(build, { sync: undefined, keys: ['rows'] }), '')
-        }
-        await work(keyed.old, "add('a')")
-        for (const build of builds) {
-          await shows(merging[build], rowsOf(builds.map(([letter]) => letter)))
-          await shows(keyed[build], rowsOf('a'))
-        }
-      })
-    }
-  })
-}
 
 describe('unsent work in a journal', () => {
   /** The room has row `a`. The old page has edited it and added `b`, without a network. */
-  const leaveUnsent = async (t, options) => {
-    const settings = { room: randomUUID(), offline: true, ...options }
+  const leaveUnsent = async (t) => {
+    const settings = { room: randomUUID() }
     const [laptop, phone] = [await newDevice(t, settings), await newDevice(t, settings)]
     const old = await work(await laptop('old'), "add('a')")
     await old.evaluate('setNetwork(false)')
@@ -187,23 +118,19 @@ describe('unsent work in a journal', () => {
   const loadsConversion = (page) =>
     page.evaluate(() => performance.getEntries().some(({ name }) => /sharedmigration/.test(name)))
 
-  it('patches outlive a forgotten `version`, and are sent with a higher one', async (t) => {
+  it('shows offline, and is sent with a higher `version`', async (t) => {
     const { laptop, phone } = await leaveUnsent(t)
-    const forgetful = await laptop('new')
-    assert.match(await opened(forgetful), NEEDS_VERSION)
-    await leave(forgetful)
-
     const other = await work(await phone('new', { version: 2 }), "add('p')")
     const page = await laptop('new', { version: 2, isDown: true })
     await shows(page, UNSENT)
-    // Only its own migrated copy and a stored patch have this row.
+    // Only its own migrated copy and a stored change have this row.
     await page.evaluate(`store.setState(({ rows: [a, b] }) => ({ rows: [a, { ...b, text: 'new' }] }))
       setNetwork(true)`)
     await shows(other, [UNSENT[0], ...rowsOf('p'), { id: 'b', text: 'new' }])
     assert.deepEqual([await rejectedIn(page), await loadsConversion(page)], [[], false])
   })
 
-  it('patches are converted by `migrate`, with code that loads on demand', async (t) => {
+  it('is converted by `migrate`, with code that loads on demand', async (t) => {
     const { laptop } = await leaveUnsent(t)
     const page = await work(await laptop('new', { version: 2, hasMigrate: true }), '')
     await shows(
@@ -212,59 +139,4 @@ describe('unsent work in a journal', () => {
     )
     assert.deepEqual([await rejectedIn(page), await loadsConversion(page)], [[], true])
   })
-
-  it('a plain `set` on `keys` is sent', async (t) => {
-    const { laptop, phone } = await leaveUnsent(t, { sync: undefined, keys: ['rows'] })
-    const other = await work(await phone('new'), '')
-    const page = await laptop('new')
-    await shows(other, UNSENT)
-    assert.deepEqual(await rejectedIn(page), [])
-  })
-
-  it('a plain `set` is handed back if its key has moved to `sync`', async (t) => {
-    const { laptop } = await leaveUnsent(t, { sync: undefined, keys: ['rows'] })
-    const page = await laptop('new', { sync: ['rows'], keys: undefined, version: 2 })
-    await eventually(page, 'rejected.length > 0')
-    await shows(page, rowsOf('a'))
-  })
-})
-
-it('a server leaves a room without `merge` untouched until `version` is higher', async (t) => {
-  warnings(t)
-  const [data, errors] = [path.join(folderWith(), 'data'), []]
-  const [requireOld, requireNew] = Object.values(BUILDS).map((folder) =>
-    createRequire(path.join(folder, 'package.json')),
-  )
-  const deploy = async (require, options) => {
-    const server = await require('conflux-wasm/server').createServer({
-      ...require('conflux-wasm/redux').sharedOptions({ sync: ['rows'], ...options }),
-      authorize,
-      data,
-      onError: ({ message }) => errors.push(message),
-    })
-    t.after(() => server.close())
-    const url = `${siteOf(await server.listen(0, '127.0.0.1'))}/conflux`
-    return [server, { room: 'r', url, headers: { cookie: 'ann' }, WebSocket }]
-  }
-
-  const [first, channel] = await deploy(requireOld)
-  const options = { conflux: previous.conflux, sync: ['rows'], channel }
-  const old = createStore(requireOld('conflux-wasm/zustand').shared(() => ({ rows: [] }), options))
-  await old.conflux.node.ready
-  old.setState({ rows: rowsOf('a') })
-  await old.conflux.disconnect()
-  await first.close()
-
-  const [second, toSecond] = await deploy(requireNew)
-  const forgetful = openStore(t, 'redux', { rows: [] }, { channel: toSecond })
-  await assert.rejects(forgetful.node.ready, NEEDS_VERSION)
-  // A reader alone does not make the server open the room.
-  second.read('r').catch(() => {})
-  await until(() => errors.some((message) => NEEDS_VERSION.test(message)))
-  await second.close()
-
-  const [, toThird] = await deploy(requireNew, { version: 2 })
-  const page = openStore(t, 'redux', { rows: [] }, { channel: toThird, version: 2 })
-  await page.node.ready
-  assert.deepEqual(page.get().rows, rowsOf('a'))
 })

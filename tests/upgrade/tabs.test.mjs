@@ -13,7 +13,7 @@ import {
   prepare,
   site,
 } from '../browser/saving.mjs'
-import { eventually, openPage, unlocked } from '../browser/support.mjs'
+import { openPage, unlocked } from '../browser/support.mjs'
 import { relayWithTokens, sign } from '../node/tokens.mjs'
 import { previous } from './previous.mjs'
 
@@ -42,10 +42,8 @@ const unsentWork = `(async () => {
 })()`
 
 for (const [at, [before, after]] of [
-  [false, undefined],
-  [false, 'ann'],
-  [true, undefined],
-  [true, 'ann'],
+  [undefined, undefined],
+  [undefined, 'ann'],
   ['ann', undefined],
   ['ann', 'ann'],
   ['team:ann', 'team:ann'],
@@ -66,18 +64,12 @@ for (const [at, [before, after]] of [
     await unlocked(page)
     const bob = await open(context, await as('bob', after && 'bob'))
     assert.deepEqual(await bob.evaluate('node.settled().then(() => node.getState())'), ['first'])
-    if (before) await bob.waitForFunction('node.status().unsentByOthers === 2')
+    await bob.waitForFunction('node.status().unsentByOthers === 2')
     await bob.close()
     const ann = await open(context, await as('ann', after))
     await expectState(ann, ['first', 100, 'last'])
-    // The emptied database of that release is deleted.
-    await eventually(ann, async () => {
-      document.dispatchEvent(new Event('visibilitychange'))
-      return !(await indexedDB.databases()).some(({ name }) => name.startsWith('conflux:queue:ws'))
-    })
   })
 
-// A tab of the previous release does not read this one's logs, so a room is tested without them.
 for (const kind of ['elastic', 'room'])
   for (const [first, openers] of [
     ['an old', [openOld, open]],

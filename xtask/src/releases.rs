@@ -14,7 +14,7 @@ use crate::files;
 use crate::tools::{self, cargo, command, output, run, step};
 
 /// The previous release. `tests/upgrade` runs it, and a whole benchmark run compares with it.
-pub(crate) const LAST: &str = "c293a28";
+pub(crate) const LAST: &str = "76d9548";
 
 /// Cargo's target folder for all releases, which have most of their dependencies in common.
 fn shared_target() -> PathBuf {
