@@ -122,8 +122,6 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
       ]),
     )
   )
-  // Apps of earlier releases have raised `hookTimeout` for their long effects.
-  times.effectTimeout = options.effectTimeout ?? Math.max(times.effectTimeout, times.hookTimeout)
   const prefix = rooms.endsWith('*') ? rooms.slice(0, -1) : undefined
   const scope = prefix === undefined ? { room: rooms } : { roomPrefix: prefix }
   const sign = signerFor(options)

@@ -194,7 +194,7 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
   hookTimeout?: number
   /**
    * How long an attempt of an effect keeps a room open after its last user has left, in ms. It then
-   * counts as failed. Default 15 minutes, or `hookTimeout` if that is more.
+   * counts as failed. Default 15 minutes.
    */
   effectTimeout?: number
   /**
