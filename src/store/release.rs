@@ -142,7 +142,7 @@ pub(super) fn is_newer(command: &Blob) -> bool {
     command.as_slice().first().is_some_and(|number| *number >= Command::COUNT)
 }
 
-/// Whether the package's merge engine has marked an action as one of its newer formats.
+/// Whether the judge has marked an action as one that an earlier release would reduce differently.
 pub(super) fn needs_barrier(action: &Blob) -> bool {
     action.as_slice().starts_with(br#"{"@@conflux":"#)
 }

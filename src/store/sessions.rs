@@ -143,8 +143,8 @@ pub enum Command {
         /// The state, as [`super::Machine::migrate`] returned it.
         state: Blob,
     },
-    /// Precedes an action that release 0.5.0 would reduce to another state. It changes nothing, but
-    /// that release does not know it, and so becomes outdated ([`super::release::needs_barrier`]).
+    /// Precedes a marked action ([`super::release::needs_barrier`]). It changes nothing, but a release
+    /// that does not know it becomes outdated. 0.6.0 knows it, so stopping that takes a new kind.
     Barrier,
 }
 

@@ -603,7 +603,7 @@ describe('redis', () => {
     assert.equal(publisher.subscribed.length, 0)
     subscriber.ready()
     await turn()
-    assert.deepEqual(subscriber.subscribed.map(([name, , isBinary]) => [name, isBinary]), [[['conflux:room', 'conflux:room:me', 'conflux:room:'], true]])
+    assert.deepEqual(subscriber.subscribed.map(([name, , isBinary]) => [name, isBinary]), [[['conflux:room', 'conflux:room:me'], true]])
     for (const [, receive] of subscriber.subscribed) receive(Buffer.from([4]))
     assert.deepEqual(own.received, [[4]])
     // The client itself subscribes again after a lost connection.

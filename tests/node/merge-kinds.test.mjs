@@ -286,7 +286,7 @@ it('a kind needs a higher `version`, and takes over the stored data', async (t) 
   assert.deepEqual(await visit({ version: 3 }), { seats: [null, 'a'], tags: ['y'] })
 })
 
-it('rejects malformed rules and edits, and new edits in a room without a kind', async (t) => {
+it('rejects malformed rules and edits', async (t) => {
   for (const rule of [{ kind: 'slots' }, {}, { kind: 'keyed', id: '_id' }]) {
     const options = { sync: ['a'], merge: { a: rule } }
     assert.throws(() => redux.sharedOptions(options), {
@@ -294,17 +294,13 @@ it('rejects malformed rules and edits, and new edits in a room without a kind', 
       message: /positional/,
     })
   }
-  const [plain, whole] = await Promise.all(
-    [{}, { a: 'whole' }].map((kinds) => open(t, { a: {} }, kinds, { local: ['a.mine'] })),
-  )
-  for (const [{ ann }, edit, problem] of [
-    [plain, { op: 'count', to: 1 }, /malformed/],
-    [plain, { op: 'delta', delta: {} }, /malformed/],
-    [whole, { op: 'count', to: '1' }, /malformed/],
-    [whole, { op: 'count', path: ['a', 'mine'], to: 1 }, /is local/],
-    [whole, { op: 'delta', delta: { list: [0, 0, 'text'] } }, /malformed/],
-    [whole, { op: 'delta', delta: { mine: 1 } }, /is local/],
-    [whole, { op: 'delta', delta: JSON.parse('{"__proto__": {"x": 1}}') }, /reserved key/],
+  const { ann } = await open(t, { a: {} }, { a: 'whole' }, { local: ['a.mine'] })
+  for (const [edit, problem] of [
+    [{ op: 'count', to: '1' }, /malformed/],
+    [{ op: 'count', path: ['a', 'mine'], to: 1 }, /is local/],
+    [{ op: 'delta', delta: { list: [0, 0, 'text'] } }, /malformed/],
+    [{ op: 'delta', delta: { mine: 1 } }, /is local/],
+    [{ op: 'delta', delta: JSON.parse('{"__proto__": {"x": 1}}') }, /reserved key/],
   ]) {
     const change = { type: '@@conflux/change', label: '', edits: [{ path: ['a'], ...edit }] }
     await assert.rejects(ann.node.perform('dispatch', [change]), problem)

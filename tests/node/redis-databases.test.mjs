@@ -57,11 +57,4 @@ describe('Redis databases', { timeout: 300_000, skip: needs('redis') }, () => {
     await server.admin.subscribe('conflux:app', () => {})
     await assertSeparate(server)
   })
-
-  it('have the marker channel that nodes of 0.5.0 test for', async (t) => {
-    const { start, admin } = await setUp(t)
-    await Promise.all(IDS.map((id) => start(0, id).ready))
-    const counts = await admin.pubSubNumSub(['conflux:app', 'conflux:app:'])
-    assert.deepEqual(Object.values(counts), [3, 3])
-  })
 })

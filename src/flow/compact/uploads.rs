@@ -11,7 +11,7 @@ use super::format::{Part, PerformId, Role};
 const MAX_BYTES: usize = 512 << 10;
 /// Nor is one added once there are this many.
 const MAX_COUNT: usize = 256;
-/// How a change in one of the newer formats starts, such as a bulk change (`sync/node/judge.js`).
+/// How a judge of 0.6.0 starts some changes, such as a bulk change.
 const MARK: &[u8] = br#"{"@@conflux":2,"#;
 
 /// Oldest first, each with its arguments from their first property on.

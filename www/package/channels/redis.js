@@ -122,9 +122,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
         clearTimeout(retry)
         if (isSubscribed || closed || !subscriber.isReady) return
         try {
-          // Nothing is published on the third. A node of 0.5.0 tests for it, and would otherwise join
-          // this cluster from another database.
-          await subscriber.subscribe([prefix, `${prefix}:${id}`, `${prefix}:`], hear, true)
+          await subscriber.subscribe([prefix, `${prefix}:${id}`], hear, true)
           isSubscribed = true
           attempt = 0
           update()

@@ -393,8 +393,6 @@ export const websocket = (options, platform, report, isRoom, relation) => {
           JSON.stringify({
             secret: relation.secret() ?? secret,
             ...(pass && { token: pass }),
-            // A relay of 0.5.0 tests for it.
-            notices: true,
             flow: true,
             epoch: relation.epoch(),
           }),

@@ -96,8 +96,8 @@ function* replaceInPlace(job, groups) {
 }
 
 /**
- * The reducers of earlier releases can only remove the first updates, and append one. So each group
- * is uploaded to the end of the log, and its last part removes the original.
+ * A group may be larger than an action. So each group is uploaded to the end of the log, and its
+ * last part removes the original.
  * @param {Job} job
  * @param {Rewritten[]} groups
  * @returns {Generator<YjsChange>}

@@ -137,7 +137,6 @@ export class Journal {
         room: this.#room,
         created: this.created,
         epoch: this.epoch,
-        isFenced: true,
       }))
     return isMine
   }
@@ -213,7 +212,6 @@ export class Journal {
         epoch: this.epoch,
         database: this.database,
         hasLog: this.database !== undefined && this.kept > 0,
-        isFenced: true,
         mayReturn,
         text,
       }

@@ -76,7 +76,7 @@ export class LoadedJournal {
     const stamped = () => {
       const { user, name, login } = journals.user.stamp
       const owner = (header.user ?? null) === null && { user, name: header.name ?? name }
-      return { ...header, ...owner, login: header.login ?? login, isFenced: true }
+      return { ...header, ...owner, login: header.login ?? login }
     }
     this.#log = database ? storage.queuesOf(database).open(secret, stamped, last) : undefined
     this.tickets = calls.map((call) => this.#addTicket(reported(call), holder))

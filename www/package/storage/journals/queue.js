@@ -2,8 +2,7 @@
 // the keys `[secret, number]`.
 //
 // Its header is in the key `[secret, 0, json]`, with no bytes as the value. Listing the keys
-// therefore yields all headers, and earlier releases, which only join the values, can still send
-// the journal.
+// therefore yields all headers.
 //
 // The numbers fence writers. Each record must get the number after the last one that its writer
 // knows, so a page that has stalled cannot write once another page has.
@@ -16,10 +15,7 @@ import { Database, OVER } from '../database.js'
  *   created?: number,
  *   epoch?: number,
  *   holder?: string,
- *   isFenced?: boolean,
- * }} Header
- *   Empty in an earlier release's log. Only tabs of 0.5.0 read `isFenced`: without it, they would not
- *   send the work of a suspended tab.
+ * }} Header Empty in an earlier release's log.
  */
 /** @typedef {{ header: Header, last: number }} Head A log's header, and its last number. */
 /** @typedef {[secret: string, number: number, header?: string]} Key */

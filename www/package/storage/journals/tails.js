@@ -17,7 +17,6 @@ import { local } from '../../common/local.js'
  * @property {number} [epoch] See `Journal`.
  * @property {string} [database] The database that has the rest of the journal, if any.
  * @property {boolean} [hasLog] The page had written a record to that database.
- * @property {boolean} [isFenced] See `Header` in queue.js.
  * @property {boolean} [mayReturn] The page was frozen or cached. If it comes back before it sees that
  *   the tail was taken, it sends the performs too.
  */

@@ -81,21 +81,14 @@ const isPath = (path, parts) => {
   return path.every(isStep)
 }
 
-/**
- * Unless a rule has a kind, some node may run a release that cannot reduce `delta` and `count`.
- * @param {Rules} rules
- */
-const hasKinds = (rules) => Object.values(rules).some(isPlain)
-
 /** @type {Record<string, (edit: any, rules: Rules, parts: Part[]) => boolean>} */
 const SHAPES = {
   set: ({ ids, value }, rules) => isIds(ids, value, rules),
   sets: isRun,
   splice: ({ text, start, end }) =>
     typeof text === 'string' && [start, end].every(Number.isInteger) && start >= 0 && start <= end,
-  delta: ({ delta }, rules) => hasKinds(rules) && isDelta(delta),
-  count: ({ from, to }, rules) =>
-    hasKinds(rules) && [from, to].every((n) => n === undefined || Number.isFinite(n)),
+  delta: ({ delta }) => isDelta(delta),
+  count: ({ from, to }) => [from, to].every((n) => n === undefined || Number.isFinite(n)),
   text: isTextEdit,
   add: ({ items }, rules) =>
     isListOf(

@@ -4,7 +4,7 @@ import { fail } from '../../common/errors.js'
 import { hostOf } from '../../common/host-of.js'
 import { checkFunction, isMissing } from '../../common/options.js'
 import { originalOf } from '../../common/tables.js'
-import { CHANGE, asTypeError, hasEdits } from '../data/change.js'
+import { CHANGE, asTypeError } from '../data/change.js'
 import { IMPORT, META, decode, isPlain, map, pick, setIn } from '../data/values.js'
 import { rulesToAdd, withRules } from '../merge/added-rules.js'
 import { judgeEdits } from '../merge/merge-judge.js'
@@ -19,7 +19,7 @@ import { createValidation, isTrusted } from './validation.js'
 /** @import { SharingOptions } from '../../types/stores.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { MergeWriter } from '../merge/merge-writer.js' */
-/** @import { Edit, PackedEdit } from '../merge/operations.js' */
+/** @import { Edit } from '../merge/operations.js' */
 /** @import { Enforced } from './marks.js' */
 /** @import { Model } from './node-options.js' */
 /** @typedef {ReturnType<MergeWriter['ownChange']>} Own */
@@ -79,18 +79,6 @@ const judgeLoad = ({ parts, root }, action, state) => {
     ? { change, names, after: () => applyChange(state, change, unused) }
     : undefined
 }
-
-/**
- * Marks a change that release 0.5.0 would reduce to another state. The core looks for this first key
- * (src/store/release.rs), and makes the pages of that release outdated.
- * @param {any} action
- */
-const withFormat = (action) =>
-  hasEdits(action) &&
-  (action.rules ||
-    action.edits.some((/** @type {PackedEdit} */ { op }) => op === 'keys' || op === 'sets'))
-    ? { [META]: 2, ...action }
-    : action
 
 /**
  * Returns `dispatch` and the app's own methods, with their checks.
@@ -218,7 +206,7 @@ export const createJudge = (model, options) => {
   const toMethod = (judge) =>
     /** @this {Judge} */
     function (...args) {
-      return missingRule(this, enforced()) ?? withFormat(judge(this, ...args))
+      return missingRule(this, enforced()) ?? judge(this, ...args)
     }
   /** @type {(method: Callback, name: string) => Callback} */
   const checked = (method, name) => {
