@@ -1,6 +1,7 @@
 // What JSON carries: checks for values, and how the state becomes JSON and comes back.
 import { fail } from './errors.js'
 import { checkFunction, invalid, isMissing } from './options.js'
+import { sharedRuns } from './shared-runs.js'
 import { stringify } from './stringify.js'
 
 /**
@@ -12,7 +13,8 @@ const DEEPEST = 1000
  * For objects of these sizes, listing the values is much faster than looking them up. V8 stores
  * larger ones as hash tables, where it is slower.
  */
-const [MIN_MAP_KEYS, MAX_MAP_KEYS] = [32, 1020]
+const MIN_MAP_KEYS = 32
+export const MAX_MAP_KEYS = 1020
 const SERIALIZED = 'what `serialize` returned'
 
 /** @param {any} value */
@@ -119,20 +121,6 @@ export const toJson = (value, root, dropped) => {
 }
 
 /**
- * How many items of two lists are the same from these places on.
- * @param {any[]} list
- * @param {number} i
- * @param {any[]} before
- * @param {number} at
- */
-const countSame = (list, i, before, at) => {
-  const most = Math.min(list.length - i, before.length - at)
-  let same = 0
-  while (same < most && Object.is(list[i + same], before[at + same])) same++
-  return same
-}
-
-/**
  * The keys of an object, without those whose object `before` has at the same position. That saves
  * two lookups for each unchanged item of a map.
  * @param {object} object
@@ -224,16 +212,11 @@ const asJson = (state, seen, before) => {
     }
     const known = before && Array.isArray(before) === isList ? before : []
     if (isList) {
-      // Most items were there before: what was inserted or removed only moves those behind it.
-      let at = 0
-      for (let i = 0; i < value.length; i++, at++) {
-        const same = countSame(value, i, known, at)
-        ;[i, at] = [i + same, at + same]
-        if (i === value.length) break
-        const given = value[i]
-        if (given && given === known[at + 1]) at += 1
-        else if (given && at > 0 && given === known[at - 1]) at -= 1
-        else settlePart(i, given, known[at])
+      let [i, shift] = [0, 0]
+      for (const { start, from, count } of sharedRuns(known, value)) {
+        for (; i < start; i++) settlePart(i, value[i], known[i + shift])
+        shift = from - start
+        i += count
       }
     } else {
       for (const key of keysToCheck(value, known)) {
