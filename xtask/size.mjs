@@ -29,7 +29,7 @@ const documentPage = (entry) => `export { createShared } from './shared.js'
  */
 const LIMITS = [
   { name: 'the main entry with its .wasm', limit: 244_500, files: (folder) => downloads(folder) },
-  { name: "a room's document in total", limit: 275_000, files: (folder) => roomDownloads(folder) },
+  { name: "a room's document in total", limit: 276_000, files: (folder) => roomDownloads(folder) },
   {
     name: 'the script of a first view, in addition',
     limit: 7_500,

@@ -111,26 +111,93 @@ for (const code of [
   })
 }
 
-for (const [how, rows, type] of [
-  ['in any action, up to 10,000 values', 9_900, 'count'],
-  ['in a new type of action, at any size', 200_000, 'log'],
-])
-  it(`production at once finds a reducer that starts to mutate ${how}`, async (t) => {
-    useNodeEnv(t, 'production')
-    const warned = warnings(t)
-    const node = open(t, {
-      reduce(state = { rows: Array(rows).fill(0), log: [], count: 0 }, action) {
-        if (action?.text) state.log.push(action.text)
-        return { ...state, count: state.count + 1 }
-      },
-    })
-    for (let i = 0; i < 31; i++) {
-      await add(node, { type: 'count' })
-      node.getState()
-    }
-    await add(node, { type, text: 'pushed' })
-    assert.deepEqual([node.getState().log, warned.length], [['pushed'], 1])
+const rowsOf = (length) => Array.from({ length }, (_, id) => ({ id, n: 0 }))
+
+/**
+ * Starts a node with so many rows, whose reducer has counted 30 times without a mutation. `run`
+ * makes it run `code` as well, and `isShown` says whether a reader has the reducer's state.
+ */
+const trusted = async (t, rows, code) => {
+  const warned = warnings(t)
+  const mutate = new Function('state', 'action', code)
+  const byId = (list) => Object.fromEntries(list.map((row) => [`r${row.id}`, row]))
+  let own
+  const node = open(t, {
+    reduce(state = { rows: rowsOf(rows), byId: byId(rowsOf(rows)), log: [], count: 0 }, action) {
+      const result = action?.mutates && mutate(state, action)
+      return (own = result || { ...state, count: state.count + 1 })
+    },
   })
+  node.subscribe(() => node.getState())
+  const count = () => add(node, { type: 'count' })
+  for (let i = 0; i < 30; i++) await count()
+  assert.deepEqual(warned, [])
+  return {
+    count,
+    run: (action) => add(node, { type: 'count', mutates: true, ...action }),
+    isShown: () => JSON.stringify(node.getState()) === JSON.stringify(own) && warned.length === 1,
+  }
+}
+
+for (const mode of ['production', 'development'])
+  for (const [how, rows, code, action] of [
+    ['anywhere in a small state', 300, 'state.rows[77].n++'],
+    ['near the root', 5000, 'state.log.push(1)'],
+    ['the root', 5000, 'state.count++'],
+    ['the length of a long list', 5000, 'state.rows.splice(77, 1)'],
+    ['the order of a long list', 5000, 'state.rows.sort((a, b) => (a.id % 7) - (b.id % 7))'],
+    ['a row that the action names', 5000, 'state.rows[action.at].n++', { at: 77 }],
+    ['a record that the action names', 5000, 'state.byId.r77.n++', { payload: { id: 'r77' } }],
+    ['by adding a record that the action names', 5000, 'state.byId.x = 1', { payload: 'x' }],
+    ['in a new type of action', 5000, 'state.rows[77].n++', { type: 'new' }],
+    ['in a branch that sets another key', 5000, 'state.rows[77].n++; return { ...state, n: 1 }'],
+    ['and returns its input', 5000, 'state.rows[77].n++; return state'],
+    ['and returns a copy of its input', 5000, 'state.rows[77].n++; return { ...state }'],
+  ])
+    it(`${mode} at once finds a reducer that starts to mutate ${how}`, async (t) => {
+      useNodeEnv(t, mode)
+      const { run, isShown } = await trusted(t, rows, code)
+      await run(action)
+      assert.ok(isShown())
+    })
+
+it('at once finds a reducer that copies a list, and starts to mutate an item of it', async (t) => {
+  const { run, isShown } = await trusted(
+    t,
+    5000,
+    `const rows = [...state.rows]
+    if (action.isNew) rows.push({ n: 1 })
+    else rows[77].n++
+    return { ...state, rows }`,
+  )
+  await run({ isNew: true })
+  await run({})
+  assert.ok(isShown())
+})
+
+it('finds any other mutation within one action for each 100 values', async (t) => {
+  const { run, count, isShown } = await trusted(t, 1000, 'state.rows[77].n++')
+  await run({})
+  for (let i = 0; i < 60; i++) await count()
+  assert.ok(isShown())
+})
+
+it('does not trust an action that has only mutated what nobody had read yet', async (t) => {
+  warnings(t)
+  const node = open(t, {
+    reduce(state = { rows: [], count: 0 }, action) {
+      if (action?.type === 'fill') return { ...state, rows: rowsOf(5000) }
+      if (action) state.rows[77].n++
+      return { ...state, count: state.count + 1 }
+    },
+  })
+  await node.ready
+  node.getState()
+  await add(node, { type: 'fill' }, ...Array(30).fill({ type: 'count' }))
+  assert.equal(node.getState().rows[77].n, 30)
+  await add(node, { type: 'count' })
+  assert.equal(node.getState().rows[77].n, 31)
+})
 
 it('does not copy a state with `deserialize`', async (t) => {
   const node = open(t, { serialize: (state) => state, deserialize: (state) => state })

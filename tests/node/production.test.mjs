@@ -23,21 +23,16 @@ const start = async (t, size, options) => {
   return { nodes, own, run }
 }
 
-/** How many unchanged shapes are read while one is moved and each node's app reads its state. */
-const visitsPerMove = async (t, count, options, finish = (shape) => shape) => {
-  const tally = { visits: 0, isCounting: false }
-  const shape = () => ({
-    get x() {
-      tally.visits += tally.isCounting
-      return 0
-    },
-  })
-  // Only synchronous calls count, because a periodic consistency check serializes everything.
-  const counted = (call) => () => {
-    tally.isCounting = true
-    const result = call()
-    tally.isCounting = false
-    return result
+/**
+ * How many unchanged shapes are read during the first move, while each node's app reads its state.
+ * The first action of a kind is when a node looks for mutations in the whole state.
+ */
+const visitsOfFirstMove = async (t, count, options, finish = (shape) => shape) => {
+  let visits = 0
+  const shape = () => {
+    const get = () => (visits++, 0)
+    // A periodic consistency check serializes everything, which does not count.
+    return Object.defineProperties({}, { x: { get, enumerable: true }, toJSON: { value: () => 0 } })
   }
   const reduce = (shapes = {}, action) => {
     if (action === 'fill')
@@ -45,15 +40,13 @@ const visitsPerMove = async (t, count, options, finish = (shape) => shape) => {
     return action ? { ...shapes, s7: action } : shapes
   }
   const { nodes, own, run } = await start(t, 3, { optimistic: true, reduce, ...options })
-  await run('fill')
-  for (const node of nodes) node.getState()
-  await run({ x: 1 })
-  for (const node of nodes) node.subscribe(counted(() => node.getState()))
+  for (const node of nodes) node.subscribe(() => node.getState())
   own.on('provisional', () => {})
-  await counted(() => own.perform('run', [{ x: 2 }]))()
-  await Promise.all(nodes.map((node) => node.read()))
+  await run('fill')
+  visits = 0
+  await run({ type: 'move', x: 2 })
   for (const node of nodes) assert.equal(node.getState().s7.x, 2)
-  return tally.visits
+  return visits
 }
 
 it("keeps a rejected action out of the state that Solid's `reconcile` mirrors", async (t) => {
@@ -79,15 +72,15 @@ it("keeps a rejected action out of the state that Solid's `reconcile` mirrors", 
 
 it('visits no unchanged value that the reducer has frozen', async (t) => {
   useNodeEnv(t, 'production')
-  assert.equal(await visitsPerMove(t, 1_000, {}, Object.freeze), 0)
-  assert.ok((await visitsPerMove(t, 1_000)) >= 3 * 999)
+  assert.equal(await visitsOfFirstMove(t, 1_000, {}, Object.freeze), 0)
+  assert.ok((await visitsOfFirstMove(t, 1_000)) >= 3 * 999)
 })
 
-it('visits no unchanged value without guards, and all of them in development', async (t) => {
+it('visits no unchanged value without guards, which development keeps', async (t) => {
   useNodeEnv(t, 'production')
-  for (const count of [1_000, 3_000]) assert.equal(await visitsPerMove(t, count, UNGUARDED), 0)
+  for (const count of [1_000, 3_000]) assert.equal(await visitsOfFirstMove(t, count, UNGUARDED), 0)
   process.env.NODE_ENV = 'development'
-  assert.ok((await visitsPerMove(t, 1_000, UNGUARDED)) >= 3 * 999)
+  assert.ok((await visitsOfFirstMove(t, 1_000, UNGUARDED)) >= 3 * 999)
 })
 
 it('refuses a `productionGuards` that is no boolean', () => {
@@ -149,6 +142,23 @@ for (const productionGuards of [true, false])
       assert.deepEqual(own.getState().items, actions.filter(Number.isInteger))
       assert.match(warned.join('\n'), /^conflux: the reducer mutated the previous state.*$/)
     })
+
+    for (const mode of ['production', 'development'])
+      it(`does so in ${mode} for a mutation deep in a large state that is read once`, async (t) => {
+        useNodeEnv(t, mode)
+        warnings(t)
+        const reduce = (state = { rows: range(5_000).map(() => ({ n: 0 })) }, action) => {
+          if (action?.type === 'count') state.rows[77].n++
+          return { ...state, last: action }
+        }
+        const { own } = await start(t, 1, { reduce, optimistic: true, productionGuards })
+        await own.ready
+        const types = range(1_300).map((i) => (i < 1_100 ? 'other' : 'count'))
+        const done = types.map((type) => own.perform('run', [{ type }]))
+        own.getProvisionalState()
+        await Promise.all(done)
+        assert.equal(own.getState().rows[77].n, 200)
+      })
   })
 
 it('finds and repairs a node without guards whose app has mutated the state', async (t) => {

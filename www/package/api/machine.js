@@ -2,7 +2,7 @@
 // are any values.
 import { decodeArgs, encodeArgs, withNulls } from '../common/args.js'
 import { traitsOf } from '../common/builtin.js'
-import { isProduction, skipsGuards } from '../common/development.js'
+import { skipsGuards } from '../common/development.js'
 import { largeDifference } from '../common/difference.js'
 import { fail } from '../common/errors.js'
 import { freeze } from '../common/freeze.js'
@@ -111,7 +111,6 @@ export class Machine {
   #freezes
   /** @type {unknown} Only what differs from this state needs freezing. */
   #lastFrozen
-  #isProduction = isProduction()
   #skipsGuards
   /**
    * The names of `undefined` properties that have had their warning.
@@ -308,6 +307,7 @@ export class Machine {
    * @param {string} when
    */
   #mutated(when) {
+    if (this.mutates) return
     this.mutates = true
     this.#watched = 0
     this.#frozenCopies = undefined
@@ -325,6 +325,8 @@ export class Machine {
     // An optimistic perform runs at once, and its reducer may mutate the state that is being saved.
     this.saver.finish()
     const before = this.#watched-- > 0 ? this.#tellApart(state) : undefined
+    const hasMutated = this.#frozenCopies?.watch(state, action)
+    const blame = () => this.#mutated(`with the action ${JSON.stringify(action)}`.slice(0, 200))
     let reduced
     try {
       reduced = this.#reduce(state, action)
@@ -332,11 +334,10 @@ export class Machine {
       this.thrown = error
       throw error
     } finally {
-      this.#frozenCopies?.noteAction(action, reduced === state)
+      if (hasMutated?.(reduced)) blame()
     }
     const next = this.#serializer.settle(reduced, state, isExact || this.#keepsJson?.(action))
-    if (before !== undefined && before !== this.#tellApart(state))
-      this.#mutated(`with the action ${JSON.stringify(action)}`.slice(0, 200))
+    if (before !== undefined && before !== this.#tellApart(state)) blame()
     if (next === undefined)
       throw fail('REDUCER_FAILED', 'the reducer returned nothing: it must return a state')
     refusePromise(next, 'REDUCER_FAILED', 'the reducer returned a Promise: it must be synchronous')
@@ -344,15 +345,13 @@ export class Machine {
   }
 
   /**
-   * Like `reduce`, and finds a reducer that mutates in a production build too, where reading the
-   * state may not.
+   * Like `reduce`, and finds a reducer that mutates even if nobody reads the state. Without guards,
+   * it copies the state only after a new kind of action.
    * @type {Machine['reduce']}
    */
   reduceWatched(state, action, isExact) {
-    if (this.#isProduction) this.copy(state)
-    const next = this.reduce(state, action, isExact)
-    if (this.#isProduction) this.copy(state)
-    return next
+    if (!this.#skipsGuards || this.#frozenCopies?.hasDoubts()) this.#frozenCopies?.get(state)
+    return this.reduce(state, action, isExact)
   }
 
   /**
