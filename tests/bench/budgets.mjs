@@ -133,6 +133,19 @@ const localBudgets = (find) => {
 }
 
 /** @param {Find} find */
+const reducerBudgets = (find) =>
+  /** @type {[string, string, number][]} */ ([
+    ['CPU for one item of 100,000, vs. the bare reducer', 'one item', 3],
+    ['CPU for a number beside those items, vs. a small state', 'a number', 1.2],
+    ['CPU for an import of 5,000 rows, vs. its performs and the bare reducer', 'an import', 2],
+  ]).map(([label, what, limit]) => {
+    const ratios = ['production', 'development'].map(
+      (mode) => find('reducer', `${what}, ${mode}`, 'Conflux').ratio ?? NaN,
+    )
+    return budget(label, 'reducer', Math.max(...ratios), limit)
+  })
+
+/** @param {Find} find */
 const editBudgets = (find) => {
   /** @type {(label: string, contest: string, what: string, limit: number) => Budget} */
   const ofRatio = (label, contest, what, limit) =>
@@ -277,7 +290,7 @@ const cells = ({ label, contest, value, limit, unit, over, inconclusive }) => {
 export const budgets = (find) =>
   table(
     ['Scenario', 'Budget', 'Used', 'Result'],
-    [localBudgets, editBudgets, networkBudgets, serverBudgets, firstPageBudgets]
+    [localBudgets, reducerBudgets, editBudgets, networkBudgets, serverBudgets, firstPageBudgets]
       .flatMap((of) => of(find))
       .map(cells),
   )

@@ -19,6 +19,7 @@ const CONTESTS = {
   apps: [1800, 300],
   large: [480, 160],
   actions: [120, 30],
+  reducer: [120, 30],
   pages: [300, 200],
   edits: [400, 200],
   mutations: [90, 30],
