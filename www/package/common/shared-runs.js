@@ -1,7 +1,7 @@
 // Finds the items that a list has kept from its previous version, by identity and without a lookup
 // for each. The JSON check and the frozen copy then visit only the others.
 
-/** How far an item is searched for on each side, for each item since the last run. */
+/** How far an item is searched for on each side, for each item of the gap before it. */
 const REACH = 64
 
 /** @param {number} n */
@@ -24,7 +24,7 @@ export const sharedRuns = (before, after) => {
   const [old, list] = [readable(before), readable(after)]
   /** @type {{ start: number, from: number, count: number }[]} */
   const runs = []
-  // `misses` counts the items since the last run. Without a match, each has replaced one.
+  // `misses` is the length of the current gap. An item without a match has replaced one.
   for (let start = 0, from = 0, misses = 0; start < list.length && old.length > 0;) {
     const item = list[start]
     const fromEnd = start + old.length - list.length
@@ -41,7 +41,8 @@ export const sharedRuns = (before, after) => {
     let count = 0
     while (count < most && Object.is(list[start + count], old[from + count])) count++
     if (count > 0) runs.push({ start, from, count })
-    misses = count > 0 ? 0 : misses + 1
+    // A short run does not end a gap, or a sorted list would be searched again and again.
+    misses = count > misses ? 0 : misses + 1
     start += count || 1
     from += count || 1
   }
