@@ -9,7 +9,7 @@ use crate::seeds::{pass, seeds};
 
 /// Seeds that once failed, and the bug that each showed. A change of the simulator also changes
 /// what happens in a seed, so each bug of the core also has a test of its own.
-const ONCE_FAILED: [(u64, &str); 19] = [
+const ONCE_FAILED: [(u64, &str); 20] = [
     (8, "one learner that did not answer kept all others from being promoted or removed"),
     (402, "the same, because messages between hosts had overtaken each other"),
     (35, "an outcome was reported with the older state of an adopted node: stale reads"),
@@ -29,6 +29,7 @@ const ONCE_FAILED: [(u64, &str); 19] = [
     (1_083_336, "a leader whose code was too old kept a perform that its client had given up"),
     (10_004_916, "a leader that needs a state asked everyone again for each stale answer"),
     (10_000_971, "a read resolved with the old state when a newer version's snapshot arrived"),
+    (10_001_103, "the checks missed an entry that a blocked leader appended as its page left"),
 ];
 
 #[test]

@@ -53,9 +53,9 @@ impl World {
     pub(super) fn carry_out(&mut self, database: Database, request: Request) -> Check {
         let mut written = None;
         if let Task::Effect(effect) = &request.task {
-            if let Effect::Write { node, epoch, .. } = effect {
+            if let Effect::Write { node, epoch, persist, .. } = effect {
                 let current = self.browser.nodes.get(node).map(|stored| stored.epoch);
-                written = (current == Some(*epoch)).then_some(*node);
+                written = (current == Some(*epoch)).then(|| (*node, persist.entries.clone()));
             }
             if matches!(effect, Effect::Elastic { effect: elastic::Effect::Load(_), .. }) {
                 self.stats.adopted += 1;
@@ -75,9 +75,15 @@ impl World {
         self.tell_request(&request);
         let is_given_up = hangs::is_given_up(&request);
         let (answer, next) = self.browser.carry_out(database, request);
-        if let Some(stored) = written.and_then(|node| self.browser.nodes.get(&node)) {
-            let hard = stored.disk.hard();
-            self.incarnations.of(stored.incarnation).persisted(database, hard)?;
+        if let Some((node, entries)) = written
+            && let Some(stored) = self.browser.nodes.get(&node)
+        {
+            let invariants = self.incarnations.of(stored.incarnation);
+            invariants.persisted(database, stored.disk.hard())?;
+            // `appended` misses the entries of a node that has stopped in the same call.
+            if let Some(before) = entries.first().and_then(|it| stored.disk.term(it.at.index - 1)) {
+                invariants.append(before, &entries)?;
+            }
         }
         self.look_at_registry(before)?;
         self.look_at_nodes(database)?;
