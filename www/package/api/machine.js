@@ -6,6 +6,7 @@ import { skipsGuards } from '../common/development.js'
 import { largeDifference } from '../common/difference.js'
 import { fail } from '../common/errors.js'
 import { freeze } from '../common/freeze.js'
+import { initialStateOf } from '../common/initial-state.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 import { forApp } from '../common/tables.js'
@@ -329,7 +330,7 @@ export class Machine {
     const blame = () => this.#mutated(`with the action ${JSON.stringify(action)}`.slice(0, 200))
     let reduced
     try {
-      reduced = this.#reduce(state, action)
+      reduced = state === undefined ? initialStateOf(this.#reduce) : this.#reduce(state, action)
     } catch (error) {
       this.thrown = error
       throw error

@@ -14,6 +14,7 @@
 import { AssertionError } from 'node:assert'
 import { traitsOf, withTraits } from '../common/builtin.js'
 import { fail } from '../common/errors.js'
+import { initialStateOf } from '../common/initial-state.js'
 import { isOverBudget } from '../common/work.js'
 import { map } from '../sync/data/values.js'
 import { isolate } from './isolate.js'
@@ -264,7 +265,8 @@ export class WatchedRoom {
       // Without an action, the package's reducer only builds its first state.
       const { isOwn } = traitsOf(reduce)
       const isGuarded = action === null ? !isOwn : !isOwn?.(action)
-      step = { run: () => [reduce(state, action)] }
+      // Here, and not in the node, because a Redux reducer's error for `null` would be reported.
+      step = { run: () => [state === undefined ? initialStateOf(reduce) : reduce(state, action)] }
       step.onInterrupted = (took) =>
         call?.self && this.#watchdog.turns.charge(call.self.performer, took)
       runLimited([step], isGuarded ? this.#watchdog.timeout : 0)

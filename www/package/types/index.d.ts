@@ -292,6 +292,18 @@ export interface CustomStorage {
   close?(): unknown
 }
 
+/** A reducer that accepts the action `null`, or one that declares its actions as in Redux. */
+type Reducer<Before, A, After> =
+  | ((state: Before, action: A | null) => After)
+  | ReduxReducer<Before, [A] extends [{ type: string }] ? A : A | null, After>
+
+// TypeScript ignores overloads with different type parameters when it types an inline function. So
+// an `action` without an annotation keeps the type above, with `null`.
+type ReduxReducer<Before, A, After> = {
+  (state: Before, action: A): After
+  <_>(state: Before, action: A): After
+}
+
 /** The options of a node. */
 export interface Options<State, M extends Methods> {
   /**
@@ -338,13 +350,14 @@ export interface Options<State, M extends Methods> {
    */
   methods: M & ThisType<Judging<State, M>>
   /**
-   * The reducer. It must be pure, so that every node computes the same state. It is called once
-   * with the state `undefined` and the action `null` to get the initial state.
+   * The reducer, which may be one from Redux. It must be pure, so that every node computes the same
+   * state. For the initial state, it is called with the state `undefined` and the action `null`.
+   * If that throws an error without a `code`, it gets `{ type: '@@conflux/INIT' }` instead.
    *
    * In TypeScript, annotate the state: `(state: string[] = [], action) => ...`. Otherwise its type
    * is inferred from the default value, which for `[]` is `never[]`.
    */
-  reduce: (state: State | undefined, action: Action<M> | null) => State
+  reduce: Reducer<State | undefined, Action<M>, State>
   /**
    * Converts the state to a JSON-serializable value. Needed if it contains a Map or a Date, for
    * example, because nodes exchange the state as JSON. Equal states must give the same JSON.
@@ -1051,10 +1064,7 @@ export interface InferredOptions<State, M extends Methods, Declared, This> exten
   any
 > {
   methods: InferredMethods<M, Judging<Inferred<any, This>>>
-  reduce: (
-    state: Known<Declared | undefined>,
-    action: Action<M> | null,
-  ) => Inferred<State, Declared>
+  reduce: Reducer<Known<Declared | undefined>, Action<M>, Inferred<State, Declared>>
   serialize?(state: Inferred<State, Declared>): Json
   deserialize?(saved: Json): Inferred<State, Declared>
   view?(state: Inferred<State, Declared>, user: Viewer, context: ViewContext): unknown

@@ -2,6 +2,7 @@
 //
 // Middleware on either side of the enhancer can dispatch, so actions are noted where all of them
 // pass: in the reducer. They are sent before any subscriber runs.
+import { INIT } from '../../common/initial-state.js'
 import { invalid } from '../../common/options.js'
 import { withDerived } from '../../sync/store/derive.js'
 import { bindStore } from '../../sync/store/store-binding.js'
@@ -10,7 +11,7 @@ import { checkRulePaths } from '../../sync/data/rule-paths.js'
 import { isEqual } from '../../sync/data/scope.js'
 import { getIn, isPlain, pick } from '../../sync/data/values.js'
 import { watchInjections } from './injections.js'
-import { INIT, isInternal, matcher, split } from './redux-model.js'
+import { isInternal, matcher, split } from './redux-model.js'
 
 /** @import { Store } from 'redux' */
 /** @import { Conflux } from '../../api/context.js' */

@@ -1,6 +1,7 @@
 // The options of the Redux enhancer: which parts and actions are shared, and which actions load
 // data or log out.
 import { fail } from '../../common/errors.js'
+import { INIT } from '../../common/initial-state.js'
 import { invalid } from '../../common/options.js'
 import { partsOf, rulesOf } from '../../sync/data/parts.js'
 import { checkRulePaths } from '../../sync/data/rule-paths.js'
@@ -14,8 +15,6 @@ import { guardingOmitted, withoutUnread } from './thunk-data.js'
 /** @import { SharedOptions } from '../../types/redux.js' */
 /** @import { Action, Slices } from '../../sync/data/values.js' */
 /** @import { Model, StoreOptions } from '../../sync/node/node-options.js' */
-
-export const INIT = { type: '@@conflux/INIT' }
 
 /**
  * Whether an action is one of Redux, its DevTools or Conflux. Redux 4 allows types that are not
