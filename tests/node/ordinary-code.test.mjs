@@ -1,8 +1,12 @@
 // Code that a Redux user would write works, or the error says what to write instead.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { openDocuments } from './documents.mjs'
 import { methods, reducers } from './redux-reducers.mjs'
+import { undoEntry } from './stores.mjs'
 import { closeAll, cluster, imported as conflux } from './support.mjs'
+
+const { createUndo } = undoEntry
 
 let rooms = 0
 const open = (t, options) => {
@@ -54,4 +58,39 @@ it('an error with a code is not hidden by a second call', (t) => {
   const error = Object.assign(new Error('no such file'), { code: 'ENOENT' })
   const reduce = (state, action) => (action ? { ...state, ...action } : assert.fail(error))
   assert.throws(() => open(t, { reduce }), error)
+})
+
+it('a number in place of the arguments is refused, whatever the method declares', async (t) => {
+  const forms = {
+    declared: (payload) => methods.add(payload),
+    optional: (payload = 1) => methods.add(payload),
+    wrapped: (...args) => methods.add(...args),
+    none: () => methods.add(1),
+  }
+  const node = open(t, { methods: forms })
+  const undo = createUndo(node, { invert: () => null })
+  // Only a server may have a method, so the page cannot ask it.
+  for (const name of [...Object.keys(forms), 'unknown'])
+    for (const performer of [node, undo])
+      await assert.rejects(performer.perform(name, 7000), {
+        code: 'INVALID_ARGUMENT',
+        message: `perform() expects a list of arguments, and got 7000: write perform('${name}', [7000]), with any timeout after the list`,
+      })
+  await node.perform('none', [], 7000)
+  assert.deepEqual(node.getState(), { count: 2 })
+})
+
+it('a document refuses that number too, before and after its engine has loaded', async (t) => {
+  const options = { initial: { volume: 5 }, methods: { setVolume: (volume) => ({ volume }) } }
+  const { ann, bob, create } = await openDocuments(t, options)
+  await ann.perform('setVolume', [9])
+  for (const page of [ann, create()]) {
+    await assert.rejects(page.perform('setVolume', 7000), {
+      code: 'INVALID_ARGUMENT',
+      message: /got 7000: write perform\('setVolume', \[7000\]\)/,
+    })
+    assert.deepEqual(page.rejected, ['INVALID_ARGUMENT'])
+  }
+  await bob.node.read()
+  assert.deepEqual(bob.getState(), { volume: 9 })
 })

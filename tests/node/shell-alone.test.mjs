@@ -508,7 +508,6 @@ describe('perform and read', () => {
     for (const [timeout, limit] of [[0, 0], [5, 5], [-1, undefined], [Infinity, undefined], [NaN, undefined], [null, undefined], [undefined, undefined]]) {
       assert.deepEqual(asks('append', [], timeout), ['perform', 'append', '[]', limit])
     }
-    assert.deepEqual(asks('append', 7), ['perform', 'append', '[]', 7])
     node.read()
     node.read()
     assert.deepEqual(core.heard().map(([what]) => what), ['read', 'read'])
@@ -520,8 +519,8 @@ describe('perform and read', () => {
     const { node, core } = make()
     for (const [args, message] of [
       [[7], 'perform() expects a method\'s name, and got 7'],
-      [['append', {}], 'perform() expects a list of arguments, and got an object'],
-      [['append', 'x'], 'perform() expects a list of arguments, and got "x"'],
+      [['append', {}], "perform() expects a list of arguments, and got an object: write perform('append', […]), with any timeout after the list"],
+      [['append', 'x'], `perform() expects a list of arguments, and got "x": write perform('append', ["x"]), with any timeout after the list`],
       [['append', [], 'soon'], 'perform() expects a timeout in ms, and got "soon"'],
       [['append', [], { timeout: {} }], 'perform() expects a timeout in ms, and got an object'],
       [['append', [], { optimistic: 1 }], 'perform() expects `optimistic` to be true or false, and got 1'],

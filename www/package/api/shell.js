@@ -26,6 +26,15 @@ const PERFORM_OPTIONS = ['timeout', 'optimistic', 'latest', 'combine', 'sendAs',
 /** @param {api.Status} status */
 const keyOf = (status) => JSON.stringify({ ...status, handedBack: undefined })
 
+/** @type {(name: string, args: unknown) => Error} */
+const notAList = (name, args) => {
+  const got = describe(args)
+  const example = `perform('${name}', [${typeof args === 'object' ? '…' : got}])`
+  return invalidArgument(
+    `perform() expects a list of arguments, and got ${got}: write ${example}, with any timeout after the list`,
+  )
+}
+
 /**
  * Creates the `conflux` function.
  * @param {() => CoreClass} load Returns the core's class; called when a node is created.
@@ -90,8 +99,7 @@ class Conflux {
     // What a method performs counts where the method is judged, and not where it runs in advance.
     if (this.optimistic) return callback ? undefined : new Promise(() => {})
     this.#context.machine.hooks.flush?.()
-    let [args, how] = rest
-    if (typeof args === 'number') [args, how] = [undefined, args]
+    const [args, how] = rest
     const options = how !== null && typeof how === 'object' ? how : { timeout: how }
     const { timeout, optimistic, latest, combine, sendAs, onPredict } = options
     const [ticket, promise] = this.#context.tickets.add(callback)
@@ -108,8 +116,7 @@ class Conflux {
     }
     try {
       if (typeof name !== 'string') throw badArgument('perform', "a method's name", name)
-      if (!isMissing(args) && !Array.isArray(args))
-        throw badArgument('perform', 'a list of arguments', args)
+      if (!isMissing(args) && !Array.isArray(args)) throw notAList(name, args)
       if (!isMissing(timeout) && typeof timeout !== 'number')
         throw badArgument('perform', 'a timeout in ms', timeout)
       checkNames('perform', Object.keys(options), PERFORM_OPTIONS, invalidArgument)

@@ -790,10 +790,10 @@ export interface Node<State, M extends Methods = Methods> extends Sealer {
    * node, or with `undefined` if the method returned none. A node's performs take effect in call
    * order and at most once, even across leader changes.
    *
-   * `args` is a JSON-serializable array; `undefined` arrives as `null`, except in the schemas of
-   * `withArgs`. The last parameter is a timeout in ms or `PerformOptions`. Without a timeout, the
-   * perform waits as long as the cluster lacks a majority. After a `TIMEOUT` rejection, it may or
-   * may not take effect.
+   * `args` is a JSON-serializable array, also for one argument; `undefined` arrives as `null`,
+   * except in the schemas of `withArgs`. A timeout in ms or `PerformOptions` follows the array, as in
+   * `perform('reset', [], 5000)`. Without a timeout, the perform waits as long as the cluster lacks
+   * a majority. After a `TIMEOUT` rejection, it may or may not take effect.
    *
    * Never throws: every failure rejects with a `ConfluxError`.
    */

@@ -154,7 +154,7 @@ export const createHandle = (options, loadEngine, checkRules) => {
     /** @type {(method: string, ...rest: any[]) => any} */
     perform(method, ...rest) {
       const callback = typeof rest.at(-1) === 'function' && rest.pop()
-      const [args, how] = typeof rest[0] === 'number' ? [[], rest[0]] : rest
+      const [args, how] = rest
       const performing = isOnServer
         ? Promise.reject(onServer())
         : document.perform(method, toData(args), how)
