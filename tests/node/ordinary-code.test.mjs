@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { openDocuments } from './documents.mjs'
 import { methods, reducers } from './redux-reducers.mjs'
-import { undoEntry } from './stores.mjs'
+import { openStore, undoEntry } from './stores.mjs'
 import { closeAll, cluster, imported as conflux } from './support.mjs'
 
 const { createUndo } = undoEntry
@@ -93,4 +93,45 @@ it('a document refuses that number too, before and after its engine has loaded',
   }
   await bob.node.read()
   assert.deepEqual(bob.getState(), { volume: 9 })
+})
+
+const WHERE = { cluster: 'shop', channel: { name: 'broadcast' } }
+
+it("conflux() says what to write in place of a document's option", () => {
+  for (const [option, message] of [
+    [{ room: 'r' }, /`room` is for createShared\(\): here, write `channel: { room }`$/],
+    [{ name: 'n' }, /`name` is .* write `cluster: name, channel: { name: 'broadcast' }`$/],
+    [{ initial: {} }, /`initial` is .* default state/],
+    [{ onRejected() {} }, /`onRejected` is .* `node\.on\('rejected', …\)`/],
+    [{ undo: { limit: 5 } }, /`undo` is .* `createUndo\(node, …\)`/],
+    [{ validate() {} }, /`validate` is .* return an Error from the method/],
+    [{ merge: {} }, /`merge` is for createShared\(\): here, remove it/],
+    [{ constructor: 1 }, /has no option `constructor`; it has methods/],
+  ])
+    // The option takes the place of `channel` or `reduce`, whose absence must not be the error.
+    assert.throws(() => conflux({ methods, ...option }), { code: 'INVALID_OPTIONS', message })
+})
+
+for (const library of ['redux', 'zustand'])
+  it(`so does a store of ${library}`, (t) => {
+    for (const [option, message] of [
+      [{ room: 'r' }, /`room` is .* write `channel: { room }`$/],
+      [{ name: 'n' }, /`name` is .* write `cluster: name, /],
+      [{ ...WHERE, initial: {} }, /`initial` is .* default state/],
+      [
+        { ...WHERE, undo: { limit: 5 } },
+        /`undo` must be a function, such as `\(node\) => createUndo/,
+      ],
+      [{ ...WHERE, methodsOnly: ['count'] }, /`methodsOnly` is for createShared/],
+    ])
+      assert.throws(() => openStore(t, library, { count: 1 }, option), {
+        code: 'INVALID_OPTIONS',
+        message,
+      })
+  })
+
+it('the Redux enhancer names its action for rejections', (t) => {
+  assert.throws(() => openStore(t, 'redux', { count: 1 }, { ...WHERE, onRejected() {} }), {
+    message: /`onRejected` is .* in Redux, handle `actionRejected`$/,
+  })
 })

@@ -3,6 +3,7 @@
 import { fail } from './errors.js'
 
 /** @import * as api from '../types/index.js' */
+/** @import { SharedOptions } from '../types/shared.js' */
 /**
  * The fields of all channels, for code that reads one without checking the channel's name.
  * @typedef {{ name: NonNullable<api.Options<unknown, {}>['channel']['name']> } & Partial<
@@ -142,6 +143,25 @@ const FUNCTIONS = [
 /** The same for the options of channels. */
 const CHANNEL_OPTIONS = ['token', 'tokenUrl', 'headers', 'role', 'claims', 'WebSocket', 'io']
 
+/**
+ * What a node or a store needs in place of a document's option. A store takes some of these itself.
+ * @type {Record<Exclude<keyof SharedOptions<any>, keyof AppOptions>, string>}
+ */
+const IN_PLACE_OF = {
+  name: "write `cluster: name, channel: { name: 'broadcast' }`",
+  room: 'write `channel: { room }`',
+  initial: 'give the reducer or store a default state',
+  onRejected: "call `node.on('rejected', …)`, or in Redux, handle `actionRejected`",
+  undo: 'call `createUndo(node, …)`',
+  validate: 'return an Error from the method',
+  merge: 'remove it',
+  local: 'remove it',
+  methodsOnly: 'remove it',
+  firstView: 'remove it',
+  conflux: 'remove it',
+  onUnshared: 'remove it',
+}
+
 /** @type {(options: any) => string[]} */
 const givenIn = (options) => Object.keys(options).filter((name) => options[name] !== undefined)
 
@@ -170,7 +190,10 @@ export const plain = (options) => {
     }
     return value
   }
-  checkNames('conflux', givenIn(options), NODE_OPTIONS)
+  const given = givenIn(options)
+  for (const [name, advice] of Object.entries(IN_PLACE_OF))
+    if (given.includes(name)) throw invalid(`\`${name}\` is for createShared(): here, ${advice}`)
+  checkNames('conflux', given, NODE_OPTIONS)
   /** @type {Record<string, unknown>} */
   const result = { kind: kindOf(options) }
   for (const [name, keys] of Object.entries(OPTIONS)) {

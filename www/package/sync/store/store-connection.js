@@ -1,6 +1,7 @@
 // The layout of an app's own store. The store reduces its own actions as always. Its replica sends
 // what they have changed in `sync` paths, and shared-slices.js sends the actions of other slices.
 import { withApplied } from '../../common/errors.js'
+import { invalid, isMissing } from '../../common/options.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { isEmpty, pick } from '../data/values.js'
@@ -71,6 +72,9 @@ export class StoreConnection {
   /** @type {(conflux: Conflux, options: StoreOptions) => void} */
   open(conflux, { onUnshared, ...options }) {
     const { replica } = this
+    // A document's `undo` is an object.
+    if (typeof options.undo !== 'function' && !isMissing(options.undo))
+      throw invalid('`undo` must be a function, such as `(node) => createUndo(node, …)`')
     replica.open(conflux, options)
     this.#hasClasses = Boolean(options.deserialize)
     this.undo = replica.undo && this.#flushing(replica.undo)
