@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { openDocuments } from './documents.mjs'
 import { methods, reducers } from './redux-reducers.mjs'
-import { openStore, undoEntry } from './stores.mjs'
-import { closeAll, cluster, imported as conflux } from './support.mjs'
+import { openStore, undoEntry, warnings } from './stores.mjs'
+import { closeAll, cluster, imported as conflux, useNodeEnv } from './support.mjs'
 
 const { createUndo } = undoEntry
 
@@ -134,4 +134,46 @@ it('the Redux enhancer names its action for rejections', (t) => {
   assert.throws(() => openStore(t, 'redux', { count: 1 }, { ...WHERE, onRejected() {} }), {
     message: /`onRejected` is .* in Redux, handle `actionRejected`$/,
   })
+})
+
+// One test, because a process logs this warning only once.
+it("development says once that a reducer's method should not read the committed state", async (t) => {
+  const logged = warnings(t)
+  const withReads = {
+    copy() {
+      return methods.add(this.getState().count)
+    },
+    announce() {
+      this.broadcast(this.getProvisionalState().count)
+    },
+  }
+  const copyTwice = async () => {
+    const node = open(t, { methods: withReads })
+    await Promise.all([node.perform('copy'), node.perform('copy')])
+    return node.getState()
+  }
+  useNodeEnv(t, 'production')
+  // The second call does not see the first one's action.
+  assert.deepEqual(await copyTwice(), { count: 3 })
+
+  process.env.NODE_ENV = 'development'
+  const node = open(t, { methods: withReads, optimistic: true })
+  const heard = []
+  node.on('broadcast', () => heard.push(node.getState()))
+  await node.perform('announce')
+  assert.deepEqual(heard, [{ count: 1 }])
+  const { ann } = await openDocuments(t, {
+    initial: { count: 1 },
+    methods: {
+      double() {
+        return { count: this.getState().count * 2 }
+      },
+    },
+  })
+  await Promise.all([ann.perform('double'), ann.perform('double')])
+  assert.deepEqual([ann.getState(), logged], [{ count: 4 }, []])
+
+  assert.deepEqual([await copyTwice(), await copyTwice()], [{ count: 3 }, { count: 3 }])
+  assert.equal(logged.length, 1)
+  assert.match(logged[0], /the method `copy` reads getState\(\).*this\.getProvisionalState\(\)/)
 })

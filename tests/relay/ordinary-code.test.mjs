@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { methods, reducers } from '../node/redux-reducers.mjs'
+import { warnings } from '../node/stores.mjs'
+import { useNodeEnv } from '../node/support.mjs'
 import { appServer, entry, listening, visitor } from './app-server.mjs'
 
 const { openHistory } = await entry('history.js')
@@ -28,3 +30,21 @@ it('a server does not start with a reducer that has no initial state', (t) =>
     code: 'REDUCER_FAILED',
     message: /no initial state/,
   }))
+
+it("a server in development warns of getState() in a reducer's method, and not in a document's", async (t) => {
+  useNodeEnv(t, 'development')
+  const logged = warnings(t)
+  const ofGetState = () => logged.filter((line) => line.includes('getState()'))
+  function double() {
+    return { count: this.getState().count * 2 }
+  }
+  const shared = { initial: { count: 1 }, methods: { double } }
+  const documents = await appServer(t, { methods: undefined, reduce: undefined, shared })
+  await documents.perform('r', 'double')
+  assert.deepEqual([(await documents.read('r')).state, ofGetState()], [{ count: 2 }, []])
+
+  const reduce = (state = { count: 1 }, action) => action ?? state
+  const server = await appServer(t, { methods: { double }, reduce })
+  for (const room of ['a', 'b']) await server.perform(room, 'double')
+  assert.equal(ofGetState().length, 1)
+})

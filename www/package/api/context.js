@@ -1,5 +1,6 @@
 // A node's internal state, shared by the files in this folder. Extensions should use host.js.
 import { Delay } from '../channels/delay.js'
+import { isDevelopment } from '../common/development.js'
 import { fail } from '../common/errors.js'
 import { describe, invalid, plain } from '../common/options.js'
 import { Actions } from './actions.js'
@@ -58,6 +59,9 @@ export const EVENTS = /** @type {const} */ ([
   'rejected',
 ])
 
+/** For all nodes, because a server has one for each room. */
+let hasWarnedOfRead = false
+
 export class Context {
   /** Absent, running or stopped: see stopped-core.js. */
   core = ABSENT_CORE
@@ -101,7 +105,12 @@ export class Context {
   /**
    * What the core has passed to the hook that is running: the committed state for subscribers, or
    * the provisional one for a method and for the reducer of its prediction.
-   * @type {{ committed?: unknown, provisional?: unknown, isPrediction?: boolean } | undefined}
+   * @type {{
+   *   committed?: unknown,
+   *   provisional?: unknown,
+   *   isPrediction?: boolean,
+   *   method?: string,
+   * } | undefined}
    */
   running
   /** @type {unknown} */ emittedProvisional
@@ -293,6 +302,18 @@ export class Context {
 
   performer() {
     return this.isInMethod ? (this.performing ?? this.core.performer()) : undefined
+  }
+
+  /** Warns if a method calls `getState()`. In a document's method, that is the provisional state. */
+  checkCommittedRead() {
+    const method = this.running?.method
+    if (!method || hasWarnedOfRead || this.machine.hooks.isDocument) return
+    if (isDevelopment() && process.env.NODE_ENV !== 'production') {
+      hasWarnedOfRead = true
+      console.warn(
+        `conflux: the method \`${method}\` reads getState(), which lacks the actions just before it: use this.getProvisionalState()`,
+      )
+    }
   }
 
   readCommitted() {

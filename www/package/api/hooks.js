@@ -51,7 +51,7 @@ const createCalls = (context) => {
   return {
     judge(name, args, provisional, isPrediction) {
       const outer = context.running
-      context.running = { provisional, isPrediction }
+      context.running = { provisional, isPrediction, method: name }
       context.methodTime = undefined
       try {
         const run = context.localRun

@@ -182,6 +182,7 @@ class Conflux {
 
   getState() {
     const context = this.#context
+    context.checkCommittedRead()
     const state = context.readCommitted()
     // Both stay readable if the core crashes, and the provisional one must not be the older one.
     if (state !== context.state) context.provisional = context.state = state
@@ -269,7 +270,11 @@ class Conflux {
       )
     // As with `perform`, a method's broadcast counts only where it is judged.
     if (this.optimistic || !this.#context.core.broadcast(json)) return false
+    const { running } = this.#context
+    // The listeners' reads are not the method's.
+    this.#context.running &&= { ...running, method: undefined }
     emitBroadcast(this.#context, this.#context.status.id, true, json)
+    this.#context.running = running
     return true
   }
 

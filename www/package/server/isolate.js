@@ -25,7 +25,10 @@ export const isolate = (node) => {
     performId,
     now,
     optimistic: false,
-    getState: () => machine.forApp(state),
+    getState() {
+      context.checkCommittedRead()
+      return machine.forApp(state)
+    },
     getProvisionalState: () => machine.forApp(provisional),
     [Symbol.for('conflux.provisional')]: provisional,
     status: () => (status ??= context.completeStatus(JSON.parse(json))),

@@ -837,7 +837,8 @@ export interface Node<State, M extends Methods = Methods> extends Sealer {
   subscribe(callback: () => void): () => void
   /**
    * The committed state, read-only; the same reference until it changes. Still readable after
-   * `close()`.
+   * `close()`. A reducer's method should read `getProvisionalState()` instead, which has the actions
+   * just before it. In development, the first call from such a method logs a warning.
    */
   getState(): State
   /**
