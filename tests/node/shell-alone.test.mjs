@@ -237,7 +237,7 @@ describe('options', () => {
     assert.deepEqual(stores({ storage: { name: 'file', path: 'p' } }), ['files p', 'page false'])
     assert.deepEqual(stores({ storage: { name: 'memory' } }), ['page false'])
     const lacking = { ...platform, missing: () => 'a page' }
-    assert.match(refused(elastic, lacking), /^UNSUPPORTED: sharing between tabs needs a page: set a `clusterSize`$/)
+    assert.match(refused(elastic, lacking), /^UNSUPPORTED: sharing between tabs needs a page$/)
     make({ ...elastic, clusterSize: 1 }, lacking)
     assert.match(refused({ storage: { name: 'file', path: 'p' } }), /^UNSUPPORTED: the storage `file` is for Node\.js/)
     assert.match(refused({ channel: { name: 'redis' } }), /^UNSUPPORTED: the channel `redis` is for Node\.js/)

@@ -23,6 +23,8 @@ import { connect, createTransport } from './transport.js'
 /** @import { Channel } from '../common/channel.js' */
 
 const DENIED = 'the browser denies storage to this page: are cookies blocked?'
+const IN_WORKER =
+  'a worker cannot join a cluster of tabs: create the node in a page and use postMessage(), or use a room'
 
 /**
  * The status during server-side rendering.
@@ -106,8 +108,8 @@ export const start = (context, options) => {
   if (missing) {
     if (isCopied)
       throw fail('UNSUPPORTED', `the storage \`indexeddb\` needs ${missing}: remove \`storage\``)
-    const message = 'sharing between tabs needs'
-    throw fail('UNSUPPORTED', `${message} ${missing}: set a \`clusterSize\``)
+    const isWorker = 'WorkerGlobalScope' in globalThis
+    throw fail('UNSUPPORTED', isWorker ? IN_WORKER : `sharing between tabs needs ${missing}`)
   }
   if (elastic && context.platform.isDenied?.()) return startRefused(context, DENIED)
   const openStorage = storageOpener(context, checked, /** @type {Storage} */ (options.storage))

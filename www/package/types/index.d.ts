@@ -110,7 +110,7 @@ export interface MemoryChannel {
   claims?: Record<string, unknown>
 }
 
-/** Connects the tabs and workers of one browser and origin. */
+/** Connects the tabs of one browser and origin. Workers can use it only in a fixed cluster. */
 export interface BroadcastChannelOptions {
   name: 'broadcast'
   /**

@@ -82,7 +82,7 @@ const changesOf = ({ connection }, state, keyOrChanges, value) => {
 const onServer = () =>
   fail(
     'UNSUPPORTED',
-    'a document has only its initial state outside a page: change it in an event handler or effect, or pass the option `conflux` in Node.js',
+    'a document has only its initial state outside a page: change it in an event handler or effect, or pass the option `conflux` in Node.js or a worker',
   )
 
 /**
