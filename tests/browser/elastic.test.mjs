@@ -16,6 +16,7 @@ import {
   openPage,
   openSite,
   openTab,
+  silence,
   state,
 } from './support.mjs'
 
@@ -59,20 +60,6 @@ const joined = async (pages) => {
     for (const size of sizes) seen.add(size)
     assert.ok(Date.now() < deadline, `the members have not changed for 30 s: ${JSON.stringify(statuses)}`)
   }
-}
-
-/** Waits until the tabs have sent no frame for a second. Returns a function that counts the frames sent so far. */
-const silence = async (pages) => {
-  const sent = async () => {
-    const counts = pages.map((page) => page.evaluate('tab.status().counters.framesSent'))
-    return (await Promise.all(counts)).reduce((sum, count) => sum + count)
-  }
-  for (let before, now = await sent(); before !== now; ) {
-    await pages[0].evaluate('new Promise((done) => setTimeout(done, 1000))')
-    before = now
-    now = await sent()
-  }
-  return sent
 }
 
 /** How many nodes of the cluster have a log in the browser's storage. */

@@ -234,6 +234,20 @@ export const openTabs = async (contexts, origin, { name, size, channel = 'broadc
   return pages
 }
 
+/** Waits until the tabs have sent no frame for a second. Returns a function that counts the frames sent so far. */
+export const silence = async (pages) => {
+  const sent = async () => {
+    const counts = pages.map((page) => page.evaluate('tab.status().counters.framesSent'))
+    return (await Promise.all(counts)).reduce((sum, count) => sum + count)
+  }
+  for (let before, now = await sent(); before !== now; ) {
+    await pages[0].evaluate('new Promise((done) => setTimeout(done, 1000))')
+    before = now
+    now = await sent()
+  }
+  return sent
+}
+
 export const state = (page) => page.evaluate('tab.state()')
 export const acknowledged = (page) => page.evaluate('tab.acknowledged')
 
