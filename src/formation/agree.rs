@@ -186,6 +186,7 @@ impl Formation {
             self.send(To::Member(member), Body::Formed { set: set.clone() });
         }
         (self.set_hash, self.formed_at) = (set.hash(), self.now);
+        self.leaderless_since = Some(self.now);
         self.roster = set.roster();
         self.state = State::Formed(set.clone());
         self.out.events.push(Event::Formed(set));

@@ -11,7 +11,7 @@ use super::set::Set;
 use super::{Formation, Goodbyes, PRESENT_FOR};
 use crate::raft::{Change, NodeId, Raft, Time};
 
-/// After how many of the longest election timeout a ready learner takes a silent voter's seat.
+/// After how many of the longest election timeout a member counts as silent.
 const SILENT_TIMEOUTS: Time = 3;
 
 impl Formation {
@@ -62,7 +62,12 @@ impl Formation {
 
     /// The next change that drops a learner that is gone, fills a seat or frees one.
     pub(super) fn next_seat_change(&self, learners: &[NodeId], raft: &Raft) -> Option<Change> {
-        if let Some(id) = learners.iter().find(|id| self.is_gone(**id, raft)) {
+        let timeout = raft.config().election_timeout.1;
+        let is_silent = |id| self.is_silent_for(id, SILENT_TIMEOUTS * timeout, raft);
+        // A closing voter stays as long as there is a learner that might take its seat.
+        let is_awaited = voters(raft).any(|id| self.closing_since(id, raft).is_some());
+        let is_useless = |id: &&NodeId| self.is_gone(**id, raft) || is_awaited && is_silent(**id);
+        if let Some(id) = learners.iter().find(is_useless) {
             return Some(Change::Remove(*id));
         }
         // A newer version is waited for, or the voter that made room for it would get the seat back.
@@ -72,7 +77,8 @@ impl Formation {
         if taken < self.size() || !self.takes_new_ids() {
             return successor.map(Change::Promote);
         }
-        let is_wanted = successor.is_some() || learners.is_empty() && self.has_new_ids();
+        let has_no_spare = learners.iter().copied().all(is_silent);
+        let is_wanted = successor.is_some() || has_no_spare && self.has_new_ids();
         // A stored log may have too many voters: early releases promoted every learner.
         if !is_wanted && taken == self.size() {
             return None;
@@ -85,9 +91,9 @@ impl Formation {
         let is_older = |id| !self.newer.contains(&id);
         let needs_seat = !is_older(successor?) && (self.is_outdated || voters(raft).all(is_older));
         let makes_room = |id| needs_seat && id != raft.id() && is_older(id);
-        let patience = SILENT_TIMEOUTS * raft.config().election_timeout.1;
-        let id =
-            longest_silent(raft, &|id| self.is_silent_for(id, patience, raft) || makes_room(id))?;
+        // The successor may have crashed together with the voter.
+        let has_successor = !self.is_silent_for(successor?, timeout, raft);
+        let id = longest_silent(raft, &|id| has_successor && is_silent(id) || makes_room(id))?;
         raft.can_spare(id).then_some(Change::Demote(id))
     }
 

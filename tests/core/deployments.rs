@@ -164,8 +164,15 @@ fn a_voter_stops_waiting_for_a_learner_that_is_dead() {
     ready(&mut hosts, &["x"]);
     hosts.kill("x");
     hosts.run(3_000);
-    assert_eq!(close(&mut hosts, &["c"]), 5_000);
+    assert!(close(&mut hosts, &["c"]) < 500);
     until(&mut hosts, |hosts| hosts.host("a").core.status().members == BLUE);
+}
+
+#[test]
+fn a_voter_that_cannot_hand_its_seat_over_closes_after_5000_ms() {
+    let mut hosts = blue_with_a_spare();
+    ["a", "b"].iter().for_each(|id| hosts.kill(id));
+    assert_eq!(close(&mut hosts, &["c"]), 5_000);
 }
 
 #[test]
@@ -339,10 +346,29 @@ fn a_silent_voter_keeps_its_seat_if_the_spare_is_silent_too() {
     let mut hosts = blue_with_a_spare();
     let leader = hosts.leader().expect("a leader");
     hosts.kill("x");
-    hosts.run(3_000);
     hosts.kill(&follower(&hosts));
     hosts.run(5_000);
     assert_eq!(voters(&hosts, &leader), BLUE);
+}
+
+#[test]
+fn a_voter_that_has_lost_its_seat_delays_neither_a_close_nor_a_replacement() {
+    let mut hosts = blue_with_a_spare();
+    hosts.kill("a");
+    until(&mut hosts, |hosts| voters(hosts, "c") == ["b", "c", "x"]);
+    assert!(close(&mut hosts, &["b"]) < 500);
+    start(&mut hosts, &["y"]);
+    assert!(until(&mut hosts, |hosts| phase(hosts, "y") == Phase::Member) < 1_000);
+}
+
+#[test]
+fn nodes_that_wait_long_for_their_cluster_to_form_report_nothing() {
+    let mut hosts = Hosts::new(1);
+    start(&mut hosts, &["a", "b"]);
+    hosts.run(11_000);
+    start(&mut hosts, &["c"]);
+    ready(&mut hosts, &BLUE);
+    BLUE.iter().for_each(|id| assert_eq!(hosts.host(id).errors(), NONE));
 }
 
 #[test]
