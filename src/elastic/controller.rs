@@ -28,21 +28,21 @@ impl Elastic {
     pub(super) fn check_unanswered(&mut self, view: &dyn View) {
         let Some(raft) = self.own.and_then(|own| view.raft(own)) else { return };
         let is_waiting = self.has_waiting_work(view);
-        self.slack = raft.slack();
+        self.slack = raft.max_slack();
         let longest_delay = FROZEN_AFTER + self.slack;
         let was_frozen = self.deadline().is_some_and(|at| self.now > at + longest_delay);
         let commit = raft.commit_index();
         match self.unanswered {
             _ if !is_waiting => self.unanswered = None,
             Some((_, before, _)) if commit == before && !was_frozen => {}
-            _ => self.unanswered = Some((self.now, commit, false)),
+            _ => self.unanswered = Some((self.now, commit, None)),
         }
         let Some((since, _, asked)) = self.unanswered else { return };
         if self.unanswered_deadline() > Some(self.now) {
             return;
         }
-        if !asked {
-            self.unanswered = Some((since, commit, true));
+        if asked.is_none() {
+            self.unanswered = Some((since, commit, Some(self.now)));
             self.send_hello(true);
             // The cluster may be over. Storage tells a node that writes, but a node that has not
             // joined, or asks for votes in vain, writes nothing.
@@ -60,14 +60,13 @@ impl Elastic {
                 self.locks.iter().filter(is_silent).map(|(node, _)| *node).collect();
             self.out
                 .extend(silent.into_iter().map(|node| Effect::StealLock { node, longest_delay }));
-            self.unanswered = Some((self.now, commit, false));
+            self.unanswered = Some((self.now, commit, None));
         }
     }
 
     /// When to take the next step about unanswered work.
     pub(super) fn unanswered_deadline(&self) -> Option<Time> {
-        let step = QUERY_AFTER + self.slack;
-        self.unanswered.map(|(since, _, asked)| since + if asked { 2 * step } else { step })
+        self.unanswered.map(|(since, _, asked)| asked.unwrap_or(since) + QUERY_AFTER + self.slack)
     }
 
     /// The voter that should lead after this node: the own node of another host, if possible of one

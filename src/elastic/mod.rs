@@ -223,9 +223,9 @@ pub struct Elastic {
     /// Until when the leader's host makes no further change; `None` if it may make one now.
     pub(super) next_control: Option<Time>,
     /// Work that the cluster does not answer: since when, the commit index at that time, and
-    /// whether the other hosts have been asked for a hello.
-    pub(super) unanswered: Option<(Time, Index, bool)>,
-    /// The own node's [`Raft::slack`].
+    /// when the other hosts were asked for a hello.
+    pub(super) unanswered: Option<(Time, Index, Option<Time>)>,
+    /// The own node's [`Raft::max_slack`]: a stolen lock costs more than an election.
     slack: Time,
     /// How many jobs of the application keep the leadership here ([`Input::Pin`]).
     pins: usize,

@@ -10,7 +10,7 @@ use super::message::{Body, Message};
 use super::output::{Confirmed, Event, Invalid, Outgoing};
 use super::quorum::{VoteResult, vote_result};
 use super::role::{Role, Votes};
-use super::slack::TABS_QUORUM_TIMEOUT;
+use super::slack::{LONG_TASK, TABS_QUORUM_TIMEOUT};
 use super::types::{NodeId, PersistSeq, Position, Term, Time};
 use crate::mistakes::{Mistake, made};
 use crate::sorted::SortedSet;
@@ -40,17 +40,36 @@ impl Raft {
             true => self.rng.clone().random_range(min..=max),
         };
         self.election_deadline = self.now + backed_off(self.drawn_timeout, self.elections);
+        self.blocked = 0;
+    }
+
+    /// Records how long after its deadline this tab's node was called.
+    pub(super) fn measure_delay(&mut self) {
+        self.delays.expire(self.now);
+        let delay = self.now.saturating_sub(self.deadline);
+        if delay < LONG_TASK {
+            return;
+        }
+        self.delays.record(self.now, delay);
+        self.blocked += delay;
+        // Its timer was far away, so it cannot tell since when it was blocked.
+        if self.quiesced && self.now >= self.election_deadline {
+            self.wake();
+        }
     }
 
     /// When this node becomes a candidate unless it leads, in ms.
     ///
-    /// The slack protects a leader, and an election in which this node has voted. Other PreVotes
-    /// disturb nobody, and a node whose leader is dead must not delay them.
+    /// A slow tab waits longer for a leader, and for an election in which it has voted. Other
+    /// PreVotes disturb nobody, and a node whose leader is dead must not delay them.
     pub(super) fn election_time(&self) -> Time {
         let has_voted = self.elections > 0 && !matches!(self.role, Role::PreCandidate(_));
-        let slack = if self.leader.is_some() || has_voted { self.slack() } else { 0 };
+        if self.leader.is_none() && !has_voted {
+            return self.election_deadline;
+        }
         // The random part grows too, or slow candidates would keep splitting the votes.
-        self.election_deadline + slack * self.drawn_timeout / self.config.election_timeout.0
+        let slack = self.slack() * self.drawn_timeout / self.config.election_timeout.0;
+        self.election_deadline + self.blocked.max(slack)
     }
 
     /// How long a leader waits for replies from a majority before it steps down, in ms.
@@ -84,7 +103,8 @@ impl Raft {
 
     /// The same at a later time than that of the last input.
     pub fn is_sticky_at(&self, now: Time) -> bool {
-        let recently = |heard| now < heard + self.config.election_timeout.0 + self.slack();
+        let patience = self.config.election_timeout.0 + self.blocked.max(self.slack());
+        let recently = |heard| now < heard + patience;
         let hears = self.quiesced || self.heard.is_some_and(recently);
         self.role.is_leader() || self.leader.is_some() && hears
     }

@@ -3,7 +3,8 @@
 //! Absolute times, numbers of writes and the random generator are left out, because two nodes that
 //! differ only in them behave alike. The time since an event is included, up to the quorum
 //! timeout; beyond that it makes no difference. Of the recent terms, only their present effect on
-//! that timeout is included: the age of a term would make nearly every state distinct.
+//! that timeout is included: the age of a term would make nearly every state distinct. The
+//! delays of a tab are left out too, because no model sets `is_tab`.
 
 use std::hash::{Hash, Hasher};
 

@@ -279,11 +279,12 @@ impl Raft {
         }
     }
 
+    /// In a tab, the wait for replies begins again after each long task.
     fn step_down_time(&self) -> Time {
-        self.quorum_expiry.saturating_add(self.slack())
+        self.quorum_expiry.max(self.delays.last_end + self.quorum_timeout())
     }
 
-    /// When this leader steps down unless it has slack or more replies come, in ms; `Time::MAX` when silence does
+    /// When this leader steps down unless it is blocked or more replies come, in ms; `Time::MAX` when silence does
     /// not count (this node alone is a majority, or quiesced peers complete one), or this node does
     /// not lead.
     pub(super) fn quorum_expires(&self) -> Time {

@@ -41,7 +41,7 @@
 //! - **Time can jump.** [`Raft::handle`] checks the leader's quorum before it reads the input, so
 //!   that a leader that was frozen does nothing in its old role. It checks the election timeout
 //!   after the input, so that a leader's message that waited during the freeze counts. In a tab,
-//!   the jump extends both timeouts instead ([`Raft::slack`]).
+//!   the jump counts for neither timeout.
 //! - **Peers are input.** A message that no correct peer sends is an [`Invalid`], which is reported
 //!   and ignored. Assertions guard only what this code alone decides.
 //! - **Silence can be agreed on.** Where something other than heartbeats tells who is dead, an idle
@@ -184,10 +184,12 @@ pub struct Raft {
     heard: Option<Time>,
     /// This follower has everything, and its leader announced that it falls silent.
     quiesced: bool,
-    /// When this node becomes a candidate unless it leads or has slack, in ms.
+    /// When this node becomes a candidate unless it leads or is slow, in ms.
     election_deadline: Time,
     /// The election timeout that was drawn for that, in ms.
     drawn_timeout: Time,
+    /// For how long this tab has been blocked since then, in ms.
+    blocked: Time,
     delays: Delays,
     /// How many elections this node has voted in, or asked for as a learner, since it last knew a
     /// leader.
@@ -255,6 +257,7 @@ impl Raft {
             quiesced: false,
             election_deadline: 0,
             drawn_timeout: 0,
+            blocked: 0,
             delays: Delays::default(),
             elections: 0,
             recent_terms: 0,
@@ -285,7 +288,7 @@ impl Raft {
     pub fn handle(&mut self, now: Time, input: Input) -> Output {
         self.now = self.now.max(now);
         if self.config.is_tab {
-            self.delays.record(self.now, self.now.saturating_sub(self.deadline));
+            self.measure_delay();
         }
         // First: the leadership may have lapsed since the last call, and then the input must not be
         // handled as a leader.
@@ -339,6 +342,11 @@ impl Raft {
     /// How much longer than usual this node waits for its peers because its tab is slow, in ms.
     pub fn slack(&self) -> Time {
         self.delays.slack()
+    }
+
+    /// What the slack would be if this tab's longest recent delay occurred again, in ms.
+    pub fn max_slack(&self) -> Time {
+        self.delays.max_slack()
     }
 
     /// When this node next sends something or changes its role by itself, in ms.

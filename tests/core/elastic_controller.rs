@@ -311,6 +311,7 @@ fn a_host_that_is_called_more_than_1500_ms_too_late_was_frozen_and_waits_anew() 
     let (ask_at, steal_at) = (BEGIN + 2_500, BEGIN + 5_000);
     let mut rig = waiting();
     assert_eq!(rig.at(ask_at + 1_500, Input::Tick), asks());
+    assert_eq!(rig.elastic.deadline(), Some(steal_at + 1_500), "the others have their whole time");
     let mut rig = waiting();
     assert_eq!(rig.at(ask_at + 1_501, Input::Tick), NOTHING);
     assert_eq!(rig.elastic.deadline(), Some(ask_at + 1_501 + 2_500));
@@ -593,8 +594,10 @@ fn a_slow_host_waits_longer_before_it_asks_and_before_it_steals() {
     let config = Config { is_tab: true, ..Config::new(1, members(&[1, 2, 3], &[])) };
     let mut raft = Raft::new(config, Saved::default(), BEGIN, 1);
     append(&mut raft, BEGIN, 0, Vec::new());
-    let blocked_until = raft.deadline() + 500;
-    handle(&mut raft, blocked_until, raft::Input::Tick);
+    for _ in 0..2 {
+        let blocked_until = raft.deadline() + 500;
+        handle(&mut raft, blocked_until, raft::Input::Tick);
+    }
     assert_eq!(raft.slack(), 2_000);
     rig.nodes.rafts.insert(1, raft);
     assert_eq!(rig.at(BEGIN + 4_499, Input::Tick), NOTHING);
