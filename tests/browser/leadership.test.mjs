@@ -1,5 +1,5 @@
 // When the leadership moves between tabs, and when it stays.
-/* global make, node, runs, finish */
+/* global make, node, runs, finish, stopEffects */
 import assert from 'node:assert/strict'
 import { after, before, it } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -77,7 +77,7 @@ it('a slow tab takes over the node of a frozen one', async (t) => {
 const startEffects = async () => {
   const { runEffects } = await import('/effects.js')
   globalThis.runs = []
-  runEffects(node, {
+  globalThis.stopEffects = runEffects(node, {
     outbox: (sum) => (sum === 1 || sum === 2 ? [{ id: sum }] : []),
     run: ({ id }, signal) => {
       runs.push({ id, signal })
@@ -113,6 +113,34 @@ it('a tab finishes its effects before the leadership moves to the visible tab', 
     ],
     [],
   ])
+})
+
+it('the next leader does not repeat an effect whose result it has yet to apply', async (t) => {
+  const SWITCHES = 40
+  let [shown, hidden] = await openTabs(t, 2, PATIENT)
+  await inAll([shown, hidden], startEffects)
+  await setHidden(hidden, true)
+  for (let round = 0; round < SWITCHES; round++) {
+    const before = await shown.evaluate(() => runs.length)
+    await shown.evaluate(() => node.perform('add', [2 - node.getState()]))
+    await eventually(shown, (before) => runs.length > before, before)
+    await setHidden(shown, true)
+    await setHidden(hidden, false)
+    await shown.evaluate(() => finish())
+    ;[shown, hidden] = [hidden, shown]
+    await eventually(shown, () => node.status().role === 'leader' && node.getState() === 4)
+  }
+  assert.equal((await runsIn([shown, hidden])).flat().length, SWITCHES)
+})
+
+it('an effect that is stopped and never ends does not keep the leadership', async (t) => {
+  const [first, second] = await openTabs(t, 2, PATIENT)
+  await first.evaluate(startEffects)
+  await first.evaluate(() => node.perform('add', [1]))
+  await eventually(first, () => runs.length === 1)
+  await setHidden(first, true)
+  await first.evaluate(() => stopEffects())
+  await eventually(second, () => node.status().role === 'leader')
 })
 
 it('an effect that is due during a handover starts only in the next leader', async (t) => {

@@ -181,11 +181,15 @@ impl<S: Clone + PartialEq> Host<S> {
     }
 
     /// The application wants to start a job that a change of leader would repeat. Returns whether it
-    /// may: not while leadership is moving to another tab. If so, [`Host::unpin`] must follow.
+    /// may, and then [`Host::unpin`] must follow. It may not while leadership is moving to another
+    /// tab, nor while a new leader's state may lack the last one's results.
     #[must_use]
     pub fn pin(&mut self, now: Time) -> bool {
-        let term = self.own().and_then(Node::raft).map_or(0, Raft::term);
-        let may = !self.elastic().is_some_and(|it| it.is_handing_over(term));
+        let Some((own, raft)) = self.own().and_then(|own| Some((own, own.raft()?))) else {
+            return true;
+        };
+        let is_current = raft.log().term(own.store().applied()) == Some(raft.term());
+        let may = is_current && !self.elastic().is_some_and(|it| it.is_handing_over(raft.term()));
         if may {
             self.cluster(now, Event::Elastic(elastic::Input::Pin));
         }

@@ -19,7 +19,7 @@ const RETRIES = { first: 1000, longest: 60_000 }
  */
 const AS_EFFECT = { [Symbol.for('conflux.effect')]: true }
 const LONGEST_TIMER = 60_000
-/** How often a job tries to start while the leadership is moving to another tab, in ms. */
+/** How often a job tries to start during a change of leader, in ms. */
 const HANDOVER_POLL = 100
 /** With its offset, so that it means the same on every node. */
 const ISO_TIME = /^\d{4}-\d\d-\d\dT.*(Z|[+-]\d\d:\d\d)$/
@@ -108,11 +108,11 @@ class Effects {
     const { phase, role } = this.#node.status()
     if (['closed', 'refused'].includes(phase)) this.#stopped.abort()
     const isInCharge = phase === 'member' && ['leader', 'judge'].includes(role)
-    if (!isInCharge || this.#stopped.signal.aborted) return this.#abortAll()
+    if (!isInCharge || this.#stopped.signal.aborted) return this.#endAll()
     const now = this.#node.now()
     const items = this.#items().map((item) => ({ id: item.id, time: this.#timeOf(item) }))
     const due = new Set(items.filter(({ time }) => time <= now).map(({ id }) => id))
-    if (this.#options.cancelable) for (const id of this.#jobs.keys()) due.has(id) || this.#abort(id)
+    if (this.#options.cancelable) for (const id of this.#jobs.keys()) due.has(id) || this.#end(id)
     for (const id of due) if (!this.#jobs.has(id)) this.#start(id)
     clearTimeout(this.#timer)
     const next = this.next()
@@ -125,7 +125,7 @@ class Effects {
 
   stop() {
     this.#stopped.abort()
-    this.#abortAll()
+    this.#endAll()
   }
 
   steps() {
@@ -203,11 +203,11 @@ class Effects {
     const context = contextOf(this.#node)
     if (context && !context.core.pin()) return
     const job = new AbortController()
+    job.signal.addEventListener('abort', () => context?.core.unpin())
     this.#jobs.set(id, job)
     await this.#work(id, job.signal)
-    context?.core.unpin()
     if (this.#jobs.get(id) !== job) return
-    this.#jobs.delete(id)
+    this.#end(id)
     this.update()
   }
 
@@ -309,15 +309,15 @@ class Effects {
   }
 
   /** @param {Item['id']} id */
-  #abort(id) {
+  #end(id) {
     const job = this.#jobs.get(id)
     this.#jobs.delete(id)
     job?.abort()
   }
 
-  #abortAll() {
+  #endAll() {
     clearTimeout(this.#timer)
-    for (const id of this.#jobs.keys()) this.#abort(id)
+    for (const id of this.#jobs.keys()) this.#end(id)
   }
 }
 

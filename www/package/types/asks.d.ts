@@ -143,7 +143,7 @@ export interface CoreNode extends Core {
   read(ticket: number): void
   present(json: string): void
   broadcast(json: string): boolean
-  /** Keeps the leadership in this tab until `unpin`. Returns `false` if it is already moving. */
+  /** Keeps the leadership in this tab until `unpin`. Returns `false` during a handover. */
   pin(): boolean
   unpin(): void
   receive(frame: Uint8Array): void
