@@ -26,11 +26,11 @@ pub struct Found {
 fn known_seed(mistake: Mistake) -> u64 {
     match mistake {
         Mistake::SessionsNotInSnapshot
-        | Mistake::ZombieRunsOn
         | Mistake::DeletedTooEarly
         | Mistake::SessionsLostWithJudge
         | Mistake::VoteGrantedTwice => 2,
         Mistake::LearnerCounted
+        | Mistake::ZombieRunsOn
         | Mistake::UnknownTakenForNo
         | Mistake::JudgesAfterReconnect
         | Mistake::RestoredLogContinued => 3,
@@ -48,7 +48,7 @@ fn known_seed(mistake: Mistake) -> u64 {
         Mistake::VoteBeforeFormed => 34,
         Mistake::CommitClampedToTail | Mistake::DivergedLeads | Mistake::SnapshotUnconfirmed => 35,
         Mistake::OldJudgeAccepted => 65,
-        Mistake::EmptyStart => 78,
+        Mistake::EmptyStart => 62,
         Mistake::VerdictJudgedAgain => 86,
         Mistake::ChangeNotRolledBack => 90,
         Mistake::VoteNotPersisted => 97,
@@ -57,16 +57,16 @@ fn known_seed(mistake: Mistake) -> u64 {
         Mistake::ExpiredSessionRuns => 165,
         Mistake::TwoChanges => 172,
         Mistake::CommitBeforeDurable => 197,
-        Mistake::NodesDeletedFirst => 216,
+        Mistake::NodesDeletedFirst => 178,
         Mistake::NeverWoken => 232,
         Mistake::ReadMissesTold => 326,
-        Mistake::EpochUnchecked => 348,
-        Mistake::RegisteredInNextCluster => 448,
+        Mistake::EpochUnchecked => 87,
+        Mistake::RegisteredInNextCluster => 627,
         Mistake::FoundedWithoutNode => 476,
         Mistake::RegistryDeletedLate => 519,
         Mistake::FirstIndexKept => 930,
         Mistake::ReadUnconfirmed => 1_954,
-        Mistake::UnwrittenRelied => 5_979,
+        Mistake::UnwrittenRelied => 610,
         Mistake::SnapshotOverNewerLog => 3_586,
         Mistake::AppendedByIndex => 38_147,
         Mistake::DemotedForgets => 416_867,
