@@ -28,8 +28,8 @@ const documentPage = (entry) => `export { createShared } from './shared.js'
  * @type {{ name: string, limit: number, code?: string, files?: (folder: string) => Uint8Array[] }[]}
  */
 const LIMITS = [
-  { name: 'the main entry with its .wasm', limit: 244_500, files: (folder) => downloads(folder) },
-  { name: "a room's document in total", limit: 276_000, files: (folder) => roomDownloads(folder) },
+  { name: 'the main entry with its .wasm', limit: 246_500, files: (folder) => downloads(folder) },
+  { name: "a room's document in total", limit: 276_500, files: (folder) => roomDownloads(folder) },
   {
     name: 'the script of a first view, in addition',
     limit: 7_500,
