@@ -92,6 +92,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/shared-server.test.mjs",
     "tests/node/broadcast.test.mjs",
     "tests/node/effects.test.mjs",
+    "tests/node/ordinary-code.test.mjs",
     "tests/node/undo.test.mjs",
     "tests/node/methods.test.mjs",
     "tests/node/private.test.mjs",
