@@ -1,7 +1,7 @@
 // Finds a reducer that mutates, at a cost that does not follow the size of the state.
 //
-// Only comparing a whole state with its copy is certain. So each action gets a glance at the likely
-// places, and the comparison is kept for small states and for actions that may have taken a new
+// Only comparing a whole state with its copy is certain. In a large state, each action gets a glance
+// at the likely places instead, and the comparison is kept for actions that may have taken a new
 // branch of the reducer. docs/internals/performs.md has the rules, and what they can miss.
 import { LARGE, countSame } from '../common/difference.js'
 
@@ -63,9 +63,10 @@ export class MutationWatch {
    */
   #doubts = new Set()
   #lastKind = ''
-  /** The values of the last comparison, less those that actions have earned since. */
-  #debt = 0
-  #hasReduced = false
+  /** How many values the last comparison has visited. */
+  #size = 0
+  /** How many actions have run since. */
+  #actions = 0
 
   /**
    * Returns a function that takes the reducer's result, and says whether it has mutated `state`.
@@ -74,6 +75,7 @@ export class MutationWatch {
    * @param {unknown} copy The state's copy, if it has one. Otherwise the next read compares.
    */
   begin(state, action, copy) {
+    if (copy && this.#size <= SMALL_STATE) return () => this.#compare(state, copy)
     const ids = glance(action, GLANCED_IDS, []).filter((it) => !isObject(it))
     const before = glance(state, GLANCED_VALUES, ids)
     return (/** @type {any} */ next) => {
@@ -83,8 +85,7 @@ export class MutationWatch {
       const replaced = next === state ? [] : fewKeys(next)?.filter((it) => next[it] !== state?.[it])
       const kind = (this.#lastKind = JSON.stringify([action?.type, replaced]))
       const isDoubted = this.#doubt(kind)
-      this.#debt -= VALUES_PER_ACTION
-      this.#hasReduced = true
+      this.#actions += 1
       if (!copy) return false
       // An action that replaces nothing does not show which branch it has taken.
       if (isDoubted && replaced?.length !== 0) this.#trust.set(kind, TRUSTED)
@@ -106,12 +107,16 @@ export class MutationWatch {
    * @type {(state: unknown, copy: unknown) => boolean}
    */
   findsDifference(state, copy) {
-    const isDue = this.hasDoubts() || (this.#hasReduced && this.#debt <= SMALL_STATE)
-    if (!isDue) return false
+    const earned = SMALL_STATE + this.#actions * VALUES_PER_ACTION
+    const isDue = this.hasDoubts() || (this.#actions > 0 && this.#size <= earned)
+    return isDue && this.#compare(state, copy)
+  }
+
+  /** @type {(state: unknown, copy: unknown) => boolean} Returns whether they differ. */
+  #compare(state, copy) {
     for (const kind of this.#doubts) this.#trust.set(kind, (this.#trust.get(kind) ?? 0) + 1)
     this.#doubts.clear()
-    this.#debt = 0
-    this.#hasReduced = false
+    this.#size = this.#actions = 0
     try {
       return !this.#isSame(state, copy)
     } catch {
@@ -138,7 +143,7 @@ export class MutationWatch {
     const isList = Array.isArray(value)
     if (isList !== Array.isArray(copy)) return false
     const [keys, known] = isList ? [value, [...copy]] : [Object.keys(value), Object.keys(copy)]
-    this.#debt += keys.length
+    this.#size += keys.length
     if (keys.length !== known.length) return false
     for (let i = 0; i < keys.length; i++) {
       const key = keys[i]
