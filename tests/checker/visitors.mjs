@@ -17,7 +17,9 @@ export const watchVisitor = (board, app, report) => {
   const checkCount = () => {
     const { pending, connected, access } = board.status()
     const [work, saved] = [board.get(), board.getState()].map((it) => format(app.read(it)))
-    if (pending === 0 && !connected && access !== 'denied' && work !== saved)
+    if (pending > 0 || connected || access === 'denied' || work === saved) return
+    // A page reconnects in the task that commits its last stored perform, and shows that commit next.
+    if (board.node?.status().reason !== 'reconnecting to send saved performs')
       report({ is: 'uncounted', work })
   }
   board.subscribe(() => {
