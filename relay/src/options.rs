@@ -57,7 +57,7 @@ pub(crate) struct Options {
     pub(crate) memory: bool,
 
     /// Store rooms in PostgreSQL, such as postgres://user:password@host/name. Several relays can
-    /// share a database.
+    /// share a database. A remote one needs verified TLS, unless you set sslmode or PGSSLMODE.
     #[arg(
         long,
         env = "CONFLUX_DATABASE",

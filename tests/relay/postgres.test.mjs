@@ -51,6 +51,7 @@ it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) =>
     for (const [wrong, cause] of [
       [`${url}?schema=typo`, /the schema typo does not exist/],
       [`${url}?sslmode=yes`, /sslmode is "yes"/],
+      ['host=127.0.0.1 sslmode= password=hunter2', /invalid value for option `sslmode`/],
       [`${url}?sslcert=client.crt`, /unknown option `sslcert`/],
       [`jdbc:${url}?ssl=true`, /must look like postgres:/],
       [`DATABASE_URL=${url}`, /must look like postgres:/],
@@ -62,7 +63,7 @@ it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) =>
       )
   })
 
-  await test('encrypts by default, and verifies the certificate on request', async (t, db) => {
+  await test('encrypts on loopback, and verifies the certificate on request', async (t, db) => {
     const url = `host=localhost hostaddr=127.0.0.1 port=${server.port} user=admin dbname=${db.name}`
     const roots = `sslrootcert=${server.tls.crt}`
     for (const [name, more, ssl] of [
@@ -79,6 +80,16 @@ it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) =>
     })
     await assert.rejects(on(t, `${url} sslmode=require`), /certificate/)
     await assert.rejects(on(t, `${db.url}?sslmode=verify-full&${roots}`), /not valid for name/)
+  })
+
+  await test('verifies a remote server by default', async (t, db) => {
+    const url = `host=db.example hostaddr=127.0.0.1 port=${server.port} user=admin dbname=${db.name}`
+    const start = (env, more = '') => relay(t, ['--database', `${url} ${more}`], { env })
+    await assert.rejects(start({}), /invalid peer certificate.*sslrootcert/)
+    await assert.rejects(start({ PGSSLROOTCERT: 'typo.pem' }), /PGSSLROOTCERT typo.pem/)
+    await start({ PGSSLROOTCERT: server.tls.crt })
+    await start({ PGSSLROOTCERT: 'typo.pem' }, `sslrootcert=${server.tls.crt}`)
+    await start({ PGSSLMODE: 'no-verify' })
   })
 
   await test('names the GRANT that is missing', async (t, db) => {

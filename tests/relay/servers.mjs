@@ -16,7 +16,7 @@ const unprivileged = (command, args) =>
     ? ['setpriv', ['--reuid=postgres', '--regid=postgres', '--clear-groups', command, ...args]]
     : [command, args]
 
-/** Creates a self-signed certificate for localhost. */
+/** Creates a self-signed certificate for localhost and db.example. */
 export const certificate = async () => {
   const cwd = folderWith()
   const args =
@@ -28,7 +28,7 @@ export const certificate = async () => {
     [
       ...args,
       '-addext',
-      'subjectAltName=DNS:localhost',
+      'subjectAltName=DNS:localhost,DNS:db.example',
       '-addext',
       'basicConstraints=critical,CA:FALSE',
     ],

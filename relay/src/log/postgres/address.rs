@@ -3,6 +3,8 @@
 //! The driver parses it, after the parameters that the driver lacks have been taken out. No error
 //! quotes the string, because it contains the password.
 
+use std::env;
+use std::net::IpAddr;
 use std::time::Duration;
 
 use postgres::Config;
@@ -51,7 +53,7 @@ impl Extras {
     /// Returns whether the parameter is one of these.
     fn take(&mut self, name: &str, value: &str) -> bool {
         match (name, value) {
-            ("sslmode", _) => self.sslmode = Some(value.to_ascii_lowercase()),
+            ("sslmode", _) => self.sslmode = Some(value.into()),
             ("ssl", "true") => self.sslmode = Some("require".into()),
             ("sslrootcert", _) => self.sslrootcert = Some(value.into()),
             ("schema", _) => self.schema = Some(format!("\"{}\"", value.replace('"', "\"\""))),
@@ -72,17 +74,64 @@ impl Extras {
     /// Returns the rest of a string such as `host=db password='a b'`.
     fn take_from_keywords(&mut self, text: &str) -> String {
         let (mut is_quoted, mut is_escaped) = (false, false);
+        // Spaces around `=` do not end a pair.
+        let (mut has_name, mut has_value) = (false, false);
         let pairs = text.split(|char: char| {
             let is_plain = !is_escaped;
             is_escaped = is_plain && char == '\\';
             is_quoted ^= is_plain && char == '\'';
-            is_plain && !is_quoted && char.is_whitespace()
+            let is_end = has_value && is_plain && !is_quoted && char.is_whitespace();
+            has_value = !is_end && (has_value || has_name && !char.is_whitespace());
+            has_name = !is_end && (has_name || char == '=');
+            is_end
         });
         let mut take = |(name, value): (&str, &str)| {
-            !value.is_empty() && self.take(name, value.trim_matches('\''))
+            // A missing value takes in the next pair, which may be the password: do not quote it.
+            let is_missing = value.starts_with(char::is_whitespace) && value.contains('=');
+            !is_missing && self.take(name.trim(), value.trim().trim_matches('\''))
         };
         pairs.filter(|it| !it.split_once('=').is_some_and(&mut take)).collect::<Vec<_>>().join(" ")
     }
+}
+
+/// A parameter, or else its environment variable, with the name to use in errors.
+fn setting<'a>(name: &'a str, value: Option<&str>, variable: &'a str) -> Option<(&'a str, String)> {
+    let inherited = || env::var_os(variable).filter(|it| !it.is_empty());
+    let written = value.map(|it| (name, it.into()));
+    written.or_else(|| Some((variable, inherited()?.to_string_lossy().into())))
+}
+
+/// Whether all hosts and addresses are on this machine. Names are not looked up, because whoever
+/// controls the network could change the answer.
+fn is_local(config: &Config) -> bool {
+    let is_loopback = |address: IpAddr| address.to_canonical().is_loopback();
+    let is_remote = |host: &Host| {
+        matches!(host, Host::Tcp(name)
+            if !name.eq_ignore_ascii_case("localhost") && !name.parse().is_ok_and(is_loopback))
+    };
+    !config.get_hosts().iter().any(is_remote)
+        && config.get_hostaddrs().iter().copied().all(is_loopback)
+}
+
+/// Whether to encrypt, and whether to verify the server.
+fn ssl_mode(config: &Config, extras: &Extras) -> Result<(SslMode, bool), String> {
+    let implied = extras.sslrootcert.as_ref().map(|_| "verify-full");
+    let default = if is_local(config) { "prefer" } else { "verify-full" };
+    let (name, value) = setting("sslmode", extras.sslmode.as_deref().or(implied), "PGSSLMODE")
+        .unwrap_or(("sslmode", default.into()));
+    let mode = match value.to_ascii_lowercase().as_str() {
+        "disable" => (SslMode::Disable, false),
+        "allow" | "prefer" => (SslMode::Prefer, false),
+        "no-verify" => (SslMode::Require, false),
+        "require" | "verify-ca" | "verify-full" => (SslMode::Require, true),
+        _ => {
+            let modes = "disable, prefer, no-verify, require or verify-full";
+            return Err(format!("{name} is {value:?}: use {modes}"));
+        }
+    };
+    // As in libpq, no mode applies to Unix sockets, on which PostgreSQL has no TLS.
+    let has_tcp = config.get_hosts().iter().any(|it| matches!(it, Host::Tcp(_)));
+    Ok(if has_tcp || !config.get_hostaddrs().is_empty() { mode } else { (SslMode::Disable, false) })
 }
 
 impl Address {
@@ -106,20 +155,10 @@ impl Address {
         if config.get_application_name().is_none() {
             config.application_name("conflux-relay");
         }
-        let (mode, verifies) = match extras.sslmode.as_deref() {
-            None if extras.sslrootcert.is_some() => (SslMode::Require, true),
-            None => (config.get_ssl_mode(), config.get_ssl_mode() == SslMode::Require),
-            Some("disable") => (SslMode::Disable, false),
-            Some("allow" | "prefer") => (SslMode::Prefer, false),
-            Some("no-verify") => (SslMode::Require, false),
-            Some("require" | "verify-ca" | "verify-full") => (SslMode::Require, true),
-            Some(other) => {
-                let modes = "disable, prefer, no-verify, require or verify-full";
-                return Err(format!("sslmode is {other:?}: use {modes}"));
-            }
-        };
+        let (mode, verifies) = ssl_mode(&config, &extras)?;
         config.ssl_mode(mode);
-        let roots = extras.sslrootcert.as_deref().filter(|file| *file != "system");
+        let roots = setting("sslrootcert", extras.sslrootcert.as_deref(), "PGSSLROOTCERT");
+        let roots = roots.filter(|(_, file)| file != "system");
         let tls = if verifies { tls::verified(roots)? } else { tls::unverified() };
         Ok(Self { config, tls, schema: extras.schema })
     }

@@ -5,12 +5,19 @@ use std::error::Error as _;
 use postgres::Error;
 use postgres::error::SqlState;
 
+use super::tls::ADVICE;
 use crate::log::sql::Problem;
+
+/// The driver tells an error's kind only in its text.
+pub(super) fn is_tls(error: &Error) -> bool {
+    error.to_string().contains("TLS")
+}
 
 /// An error with its cause. The driver's own text only names the kind.
 pub(super) fn describe(error: &Error) -> String {
     match (error.as_db_error(), error.source()) {
         (Some(why), _) => why.message().into(),
+        (None, Some(cause)) if is_tls(error) => format!("{error}: {cause}. {ADVICE}"),
         (None, Some(cause)) => format!("{error}: {cause}"),
         (None, None) => error.to_string(),
     }

@@ -10,6 +10,7 @@ use postgres::error::{DbError, Severity, SqlState};
 use postgres::{Client, NoTls};
 
 use super::address::Address;
+use super::errors::is_tls;
 use crate::log::sql::Problem;
 use crate::repeats;
 
@@ -137,8 +138,7 @@ impl Pool {
         let client = config.connect(self.address.tls.clone()).or_else(|error| {
             // As in libpq, `prefer` falls back if the handshake fails or `pg_hba.conf` rejects TLS.
             let is_rejected = error.code() == Some(&SqlState::INVALID_AUTHORIZATION_SPECIFICATION);
-            let is_tls = is_rejected || error.to_string().contains("TLS");
-            if !is_tls || config.get_ssl_mode() != SslMode::Prefer {
+            if !(is_rejected || is_tls(&error)) || config.get_ssl_mode() != SslMode::Prefer {
                 return Err(error);
             }
             config.ssl_mode(SslMode::Disable).connect(NoTls)

@@ -12,18 +12,24 @@ use rustls::{
 };
 use tokio_postgres_rustls::MakeRustlsConnect;
 
-/// Verifies the server's certificate and name, against the roots in this file or the system's.
-pub(super) fn verified(file: Option<&str>) -> Result<MakeRustlsConnect, String> {
-    let Some(file) = file else {
+/// What an operator can do if TLS fails.
+pub(super) const ADVICE: &str = "On a private network without TLS, set sslmode=disable in the \
+    connection string, or PGSSLMODE=disable. If the server has its own certificate authority, set \
+    sslrootcert=FILE, or PGSSLROOTCERT";
+
+/// Verifies the server's certificate and name, against the system's roots or those in a file, which
+/// comes with the name of its setting.
+pub(super) fn verified(file: Option<(&str, String)>) -> Result<MakeRustlsConnect, String> {
+    let Some((name, file)) = file else {
         let tls = MakeRustlsConnect::with_native_certs().map(|(tls, _)| tls);
-        return tls.map_err(|_| "the system has no root certificates: set sslrootcert".into());
+        return tls.map_err(|_| format!("the system has no root certificates. {ADVICE}"));
     };
-    let certificates = CertificateDer::pem_file_iter(file);
-    let certificates = certificates.map_err(|why| format!("sslrootcert {file}: {why}"))?;
+    let certificates = CertificateDer::pem_file_iter(&file);
+    let certificates = certificates.map_err(|why| format!("{name} {file}: {why}"))?;
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(certificates.flatten());
     if roots.is_empty() {
-        return Err(format!("sslrootcert {file} contains no PEM certificate"));
+        return Err(format!("{name} {file} contains no PEM certificate"));
     }
     let config = builder().with_root_certificates(roots);
     Ok(MakeRustlsConnect::new(config.with_no_client_auth()))
