@@ -12,6 +12,7 @@ use conflux_relay::log::{
 
 use crate::folder::{FILE, check_current, has_logs, open_logs};
 use crate::options::{Command, Options, RoomCommand};
+use crate::output::escaped;
 use crate::recent::{recent_actions, utc};
 
 /// How far the clock that has produced a time may be ahead, in ms.
@@ -122,12 +123,6 @@ fn print_files<D: Database>(log: &DatabaseLog<D>, room: &str) -> anyhow::Result<
     }
     println!("total\t{}", list.bytes);
     Ok(())
-}
-
-/// Users choose names and actions, and must not be able to add lines or control a terminal.
-fn escaped(name: &str) -> String {
-    let escape = |it: char| if it.is_control() { it.escape_debug().to_string() } else { it.into() };
-    name.chars().map(escape).collect()
 }
 
 /// The last moment of a room's history up to a time.

@@ -27,6 +27,7 @@ mod listen;
 mod metrics;
 mod options;
 mod origin;
+mod output;
 mod queue;
 mod rates;
 mod recent;
@@ -37,16 +38,14 @@ mod socket;
 mod tokens;
 mod units;
 
-use std::io::IsTerminal as _;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{Context as _, bail};
+use anyhow::{Context as _, anyhow, bail};
 use clap::Parser as _;
 use tokio::net::TcpListener;
 use tokio::sync::{Mutex, watch};
-use tracing::Level;
 
 use crate::access::Revocations;
 use crate::addresses::Addresses;
@@ -56,7 +55,7 @@ use crate::cluster_leases::Leases;
 use crate::clusters::Clusters;
 use crate::health::Health;
 use crate::metrics::Metrics;
-use crate::options::{Judges, Limits, LogFormat, Options};
+use crate::options::{Judges, Limits, Options};
 use crate::room::{Changes, Extras, Forgetting, Logs, Registry, Storage, forget};
 use crate::tokens::Tokens;
 
@@ -88,10 +87,13 @@ struct Relay {
     stopping: watch::Receiver<bool>,
 }
 
+fn main() -> anyhow::Result<()> {
+    run(Options::parse()).map_err(|why| anyhow!(output::escaped(&format!("{why:#}"))))
+}
+
 #[tokio::main]
-async fn main() -> anyhow::Result<()> {
-    let options = Options::parse();
-    log_to_stderr(&options);
+async fn run(options: Options) -> anyhow::Result<()> {
+    output::log_to_stderr(&options);
     let options = options.checked()?;
     if let Some(command) = &options.command {
         return tokio::task::block_in_place(|| commands::run(command, &options));
@@ -149,22 +151,6 @@ async fn main() -> anyhow::Result<()> {
 /// A random number, which nobody can foresee.
 fn random() -> u64 {
     getrandom::u64().expect("the operating system has random numbers")
-}
-
-/// Has everything that happens written to the standard error output.
-fn log_to_stderr(options: &Options) {
-    let colours = std::io::stderr().is_terminal();
-    let log = tracing_subscriber::fmt()
-        .with_max_level(if options.quiet { Level::WARN } else { Level::INFO })
-        .with_target(false)
-        .with_ansi(colours)
-        // Reporting that the log cannot be written, on a full disk, would panic.
-        .log_internal_errors(false)
-        .with_writer(std::io::stderr);
-    match options.log_format {
-        LogFormat::Text => log.init(),
-        LogFormat::Json => log.json().flatten_event(true).init(),
-    }
 }
 
 /// Returns when standard input ends or fails.

@@ -253,7 +253,7 @@ for (const history of [undefined, '30d']) {
       .map((line) => line.split('\t'))
     assert.deepEqual(
       rows.map((row) => row.slice(2)),
-      [2, 3].map((n) => ['Ann\\n\\u{1b}', `{"n":${n}}`]),
+      [2, 3].map((n) => ['Ann\\u000a\\u001b', `{"n":${n}}`]),
     )
     assert.match(rows[0][1], history ? /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/ : /^-$/)
     await assert.rejects(log('other'), /no room "other"/)

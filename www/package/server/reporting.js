@@ -8,9 +8,11 @@ import { inspect } from 'node:util'
 const WINDOW = 10_000
 const MAX_REPORTS = 20
 
+/** Control characters, line separators and direction marks. */
+const CONTROLS = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu
 /** @param {string} text */
 const escapeControls = (text) =>
-  text.replace(/\p{Cc}/gu, (it) => `\\x${it.charCodeAt(0).toString(16).padStart(2, '0')}`)
+  text.replace(CONTROLS, (it) => `\\u${it.charCodeAt(0).toString(16).padStart(4, '0')}`)
 
 /**
  * A message can quote a user's text, which must not pass for a line of the log or control a
