@@ -88,6 +88,9 @@ struct Relay {
 }
 
 fn main() -> anyhow::Result<()> {
+    // Rooms, backups and exports are private. This also covers the files that SQLite creates.
+    #[cfg(unix)]
+    rustix::process::umask(rustix::fs::Mode::RWXG | rustix::fs::Mode::RWXO);
     run(Options::parse()).map_err(|why| anyhow!(output::escaped(&format!("{why:#}"))))
 }
 

@@ -1,6 +1,14 @@
 // Other programs use the relay's SQLite database while it runs.
 import assert from 'node:assert/strict'
-import { existsSync, linkSync, readdirSync, rmSync, statSync, symlinkSync } from 'node:fs'
+import {
+  existsSync,
+  linkSync,
+  mkdirSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
 import { needs, needsUnix } from '../needs.mjs'
@@ -49,6 +57,21 @@ it('loses nothing when the commands run beside a relay', (t) =>
     for (const command of commands) await server.command(...command.split(' '))
     assert.deepEqual(readdirSync(path.join(server.cwd, 'copy')), ['rooms.sqlite'])
   }))
+
+it('creates files and folders that only their owner can read', { skip: needsUnix }, async (t) => {
+  const umask = process.umask(0o022)
+  t.after(() => process.umask(umask))
+  const server = await relay(t, ['--forget-after', '90', '--archive', 'archive'])
+  await visit(t, server, [1])
+  mkdirSync(path.join(server.cwd, 'public'))
+  for (const command of [...commands, 'backup public', 'room import r.room --data new/data'])
+    await server.command(...command.split(' '))
+  for (const name of readdirSync(server.cwd, { recursive: true })) {
+    const stats = statSync(path.join(server.cwd, name))
+    const expected = name === 'public' ? 0o755 : stats.isDirectory() ? 0o700 : 0o600
+    assert.equal(stats.mode & 0o777, expected, name)
+  }
+})
 
 it('has no command that removes the WAL of a relay without locks', async (t) => {
   const server = await relay(t)
