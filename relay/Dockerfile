@@ -3,20 +3,19 @@
 #   docker build --file relay/Dockerfile --tag conflux-relay .
 #
 # docs/relay.md says how to run it.
-FROM rust:1-slim-bookworm AS build
+FROM rust:1-slim-trixie AS build
 WORKDIR /conflux
 # Everything, because Cargo wants to see all members of the workspace. It builds only one.
 COPY . .
 RUN cargo build --release --locked --package conflux-relay
 
-FROM debian:bookworm-slim
-# For databases that ask for encryption.
+FROM debian:trixie-slim
+# To verify the certificate of a database or a bus.
 RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates && rm -rf /var/lib/apt/lists/*
 RUN useradd --uid 10001 conflux && install --directory --owner conflux --mode 700 /data
 COPY --from=build /conflux/target/release/conflux-relay /usr/local/bin/
 COPY --from=build /conflux/LICENSE /conflux/relay/npm/NOTICES.txt /usr/local/share/doc/conflux-relay/
 USER 10001
-VOLUME /data
 EXPOSE 8080
 # It starts only with --auth-key or --open.
 ENTRYPOINT ["conflux-relay", "--host", "0.0.0.0", "--data", "/data"]
