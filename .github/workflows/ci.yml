@@ -17,13 +17,13 @@ jobs:
     runs-on: ubuntu-24.04
     # As root on Debian, the build installs the browser and the servers that the tests need.
     container:
-      image: rust:bookworm
+      image: rust:trixie
       # Privileged, for the tests that mount a small disk.
       options: --init --shm-size=1g --privileged
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
@@ -41,8 +41,8 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm

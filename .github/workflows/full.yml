@@ -28,16 +28,16 @@ jobs:
     name: ${{ matrix.stage }}
     runs-on: ubuntu-24.04
     container:
-      image: rust:bookworm
+      image: rust:trixie
       # Privileged, for the tests that mount a small disk and for WebKit's sandbox.
       options: --init --shm-size=1g --privileged
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The previous release is built from the history.
           fetch-depth: 0
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
@@ -47,7 +47,7 @@ jobs:
           key: ${{ matrix.stage }}
       # After rust-cache, so that this is saved before that one cleans the target folder.
       - if: matrix.stage == 'previous-release'
-        uses: actions/cache@v4
+        uses: actions/cache@v6
         with:
           path: target/releases
           key: ${{ matrix.stage }}-${{ hashFiles('xtask/src/releases.rs') }}

@@ -27,8 +27,8 @@ jobs:
     name: relay for ${{ matrix.platform }}
     runs-on: ${{ matrix.runner }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - if: runner.os == 'Linux'
@@ -44,10 +44,10 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       # The release installs from this clone, and Cargo cannot fetch from a shallow one.
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: sudo apt-get update && sudo apt-get install --yes musl-tools
@@ -70,8 +70,8 @@ jobs:
       # For npm's trusted publishing.
       id-token: write
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - uses: actions/download-artifact@v8

@@ -30,10 +30,10 @@ jobs:
     if: github.event_name == 'workflow_dispatch' || needs.latest.outputs.tag == github.event.workflow_run.head_branch
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           ref: ${{ github.event.workflow_run.head_sha || github.sha }}
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: cargo xtask site
