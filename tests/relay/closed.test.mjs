@@ -1,6 +1,6 @@
 // Servers start closed: what a relay, `createServer` and a new project refuse by default.
 import assert from 'node:assert/strict'
-import { existsSync, mkdirSync, readdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { describe, it } from 'node:test'
 import { buildSync } from 'esbuild'
@@ -10,7 +10,7 @@ import { appServer, project, requestToken } from './app-server.mjs'
 import { call, enter, judge, judgeToken, secured, sign } from './backend.mjs'
 import { FILES, hashOf, openFiles, photo } from './files.mjs'
 import { serve, user } from './service.mjs'
-import { eventually, folderWith, join, relay, run, secret, start, visit } from './support.mjs'
+import { eventually, folderWith, join, relay, secret, start, visit } from './support.mjs'
 import { templateFiles } from './template-app.mjs'
 
 const withKey = (t, args = []) =>
@@ -90,45 +90,6 @@ describe('an empty location of the rooms', () => {
     process.env.CONFLUX_BUS = ''
     t.after(() => delete process.env.CONFLUX_BUS)
     await assert.rejects(appServer(t), { code: 'RELAY', message: /CONFLUX_BUS .* is empty/ })
-  })
-})
-
-describe('the default data folder', () => {
-  /** Starts a server in the project, adds one item, and returns how many the room has. */
-  const count = async (cwd, NODE_ENV) => {
-    const code = `import { createServer } from 'conflux-wasm/server'
-      import { methods, reduce } from './app.js'
-      const server = await createServer({ methods, reduce, authorize() {} })
-      await server.perform('r', 'add', ['a'])
-      console.log((await server.read('r')).state.length)
-      await server.close()`
-    const options = { cwd, env: { ...process.env, NODE_ENV } }
-    const output = await run(process.execPath, ['--input-type=module', '--eval', code], options)
-    const [, printed] = /the data folder is (.*)\. Set/.exec(output) ?? []
-    return { items: Number(output.split('\n').at(-1)), printed }
-  }
-
-  for (const mode of ['development', undefined]) {
-    it(`is outside the project with NODE_ENV=${mode}, and stays in use`, async () => {
-      const cwd = project()
-      const before = readdirSync(cwd)
-      const { items, printed } = await count(cwd, mode)
-      assert.equal(items, 1)
-      assert.ok(existsSync(path.join(printed, 'relay.key')))
-      assert.deepEqual(await count(cwd, 'production'), { items: 2, printed })
-      assert.deepEqual(readdirSync(cwd), before)
-      assert.equal((await count(project(), mode)).items, 1)
-    })
-  }
-
-  it('is conflux-data in production, and wherever that exists', async () => {
-    const [cwd, mounted] = [project(), project()]
-    await count(cwd, 'production')
-    assert.deepEqual(await count(cwd, 'development'), { items: 2, printed: undefined })
-    mkdirSync(path.join(mounted, 'conflux-data'))
-    await count(mounted, undefined)
-    for (const folder of [cwd, mounted])
-      assert.ok(existsSync(path.join(folder, 'conflux-data/rooms.sqlite')))
   })
 })
 

@@ -6,7 +6,7 @@ import { fail } from '../common/errors.js'
 import { describe, invalid } from '../common/options.js'
 import { attach } from '../server/attach.js'
 import { KEY_FILE } from '../server/child-relay.js'
-import { DATA_FOLDER, checkOutside, defaultDataFolder } from '../server/data-folder.js'
+import { DATA_FOLDER, checkOutside } from '../server/data-folder.js'
 import { DevServer } from '../server/dev-server.js'
 import { SEAL_KEY_FILE } from '../server/seal-keys.js'
 import createNode from './node.cjs'
@@ -70,11 +70,9 @@ const dependsOn = (file, modules) => {
  */
 const inProject = (module, { root, publicDir, build }) => {
   const options = module.default
-  if (!(options?.authorize || options?.allowBackend) || options.url !== undefined) return module
-  const given = 'data' in options ? options.data : defaultDataFolder(root, true)
-  // `createServer` refuses it.
-  if (typeof given !== 'string' || given.trim() === '') return module
-  const data = path.resolve(root, given)
+  // `createServer` has the default, and refuses other values.
+  if (typeof options?.data !== 'string' || options.data.trim() === '') return module
+  const data = path.resolve(root, options.data)
   for (const folder of [publicDir, build.outDir].filter(Boolean))
     checkOutside(data, path.resolve(root, folder))
   return { ...module, default: { ...options, data } }
@@ -97,7 +95,7 @@ const serve = (vite, load, allowsDevUsers) => {
   }
   const server = new DevServer(createNode, {
     load: async () => inProject(await load(), config),
-    allowsDevUsers,
+    mode: { allowsDevUsers, project: config.root },
     report: (error) => config.logger.error(`conflux: ${error?.stack ?? error}`, { error }),
   })
   // Not through `attach`, so that Vite's check of the host name comes first.

@@ -1,5 +1,4 @@
 // Validates the options that `createServer` adds to those of `serveRooms`.
-import { isProduction } from '../common/development.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 import { defaultDataFolder } from './data-folder.js'
 import { DEFAULT_PATH } from './gateway.js'
@@ -131,8 +130,11 @@ const servicesOf = ({ rooms = '*', ...common }) => {
   return patterns.map((pattern) => ({ ...common, ...rooms[pattern], rooms: pattern }))
 }
 
-/** @param {ServerOptions} given */
-export const readOptions = (given) => {
+/**
+ * @param {ServerOptions} given
+ * @param {string} project The app's folder.
+ */
+export const readOptions = (given, project) => {
   if (isMissing(given?.authorize) && !given?.allowBackend) throw invalid('`authorize` is required')
   // An app whose login check is in that list must not start without it.
   if (Object(given).middleware !== undefined)
@@ -155,8 +157,7 @@ export const readOptions = (given) => {
   if (options.onError !== undefined) checkFunction('onError', options.onError)
   checkRelay(options)
   const { path = DEFAULT_PATH, url } = options
-  const { data = url === undefined ? defaultDataFolder(process.cwd(), isProduction()) : '' } =
-    options
+  const { data = url === undefined ? defaultDataFolder(project) : '' } = options
   const flags = {
     '--files': options.files,
     '--history': options.history,

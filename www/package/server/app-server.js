@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import http from 'node:http'
 import net from 'node:net'
 import path from 'node:path'
+import { isProduction } from '../common/development.js'
 import { fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
 import { httpUrl } from '../common/relay-http.js'
@@ -13,12 +14,13 @@ import { toAppState, versionOf } from './app-state.js'
 import { attach } from './attach.js'
 import { ChildRelay, relayError, storeKey } from './child-relay.js'
 import { CALLS, createClient } from './client.js'
+import { checkOtherMode } from './data-folder.js'
 import { Gateway, REVOCATIONS } from './gateway.js'
 import { fetchDirectly, socketClassFor } from './loopback.js'
 import { forExpress, forFastify } from './mount.js'
 import { reporter, throttle } from './reporting.js'
 import { lendRoots } from './roots.js'
-import { developmentKey } from './seal-keys.js'
+import { developmentKey, usesDatabase } from './seal-keys.js'
 import { Service } from './service.js'
 import { readSettings } from './settings.js'
 import { signerFor } from './sign.js'
@@ -31,7 +33,10 @@ import { answerView } from './view-route.js'
 /** @import { ViewRequest } from './view-route.js' */
 /**
  * What only a development tool sets.
- * @typedef {{ allowsDevUsers?: boolean, isOwnPage?: (request: http.IncomingMessage) => boolean }} Mode
+ * @typedef {object} Mode
+ * @property {boolean} [allowsDevUsers]
+ * @property {(request: http.IncomingMessage) => boolean} [isOwnPage]
+ * @property {string} [project] The app's folder, if it is not the current one.
  */
 
 const CALLER = { name: 'createServer', options: [...OWN_OPTIONS, 'view'] }
@@ -56,6 +61,11 @@ const packagedRelay = (conflux) => {
 export class AppServer {
   #options
   #caller
+  /**
+   * The app's folder, if the data folder is its default one.
+   * @type {string | undefined}
+   */
+  #project
   /** @type {SigningKey | (() => SigningKey) | undefined} */ #key
   /** @type {ReturnType<typeof signerFor> | undefined} */ #signer
   /** @type {ChildRelay | undefined} */ #relay
@@ -102,8 +112,9 @@ export class AppServer {
    * @param {ServerOptions} given
    * @param {Mode} mode
    */
-  constructor(given, { allowsDevUsers = false, isOwnPage }) {
-    const options = (this.#options = readOptions(given))
+  constructor(given, { allowsDevUsers = false, isOwnPage, project = process.cwd() }) {
+    const options = (this.#options = readOptions(given, project))
+    if (given.data === undefined) this.#project = project
     this.#key = options.key
     this.#caller = { ...CALLER, developmentKey: developmentKey(options) }
     const report = throttle(reporter(options.onError))
@@ -233,6 +244,9 @@ export class AppServer {
     const { relayArgs, database, bus, onError, key } = this.#options
     const data = path.resolve(this.#options.data)
     const program = process.env.CONFLUX_RELAY || packagedRelay(conflux).program()
+    if (this.#project && !usesDatabase(this.#options)) checkOtherMode(this.#project, program)
+    if (this.#project && !isProduction())
+      console.info(`conflux: the data folder is ${data}, because NODE_ENV is not "production"`)
     const keyFile = storeKey(data, /** @type {string | Uint8Array | undefined} */ (key))
     this.#key = readFileSync(keyFile)
     // Other users of the machine can read a process's arguments, and these have passwords.

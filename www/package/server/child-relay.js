@@ -1,12 +1,12 @@
 // Runs the packaged relay as a child process on loopback, and restarts it if it exits.
 import { spawn } from 'node:child_process'
-import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { backoff } from '../common/backoff.js'
 import { fail } from '../common/errors.js'
 import { parseJson } from '../common/relay-http.js'
+import { createDataFolder } from './data-folder.js'
 import { ensureKeyFile, writeKeyFile } from './key-file.js'
 import { RETRIES } from './run-hook.js'
 
@@ -58,8 +58,7 @@ export const relayError = (message) =>
 export const storeKey = (data, key) => {
   const file = path.join(data, key === undefined ? KEY_FILE : `${KEY_FILE}.given`)
   try {
-    if (mkdirSync(data, { recursive: true, mode: 0o700 }))
-      writeFileSync(path.join(data, '.gitignore'), '*\n')
+    createDataFolder(data)
     if (key === undefined) ensureKeyFile(file)
     else writeKeyFile(file, key)
   } catch (/** @type {any} */ cause) {

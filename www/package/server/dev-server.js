@@ -12,7 +12,7 @@ import { DEFAULT_PATH, routeOf } from './gateway.js'
 /**
  * @typedef {object} DevTool
  * @property {() => Promise<ServerModule>} load
- * @property {boolean} allowsDevUsers
+ * @property {import('./app-server.js').Mode} mode
  * @property {(error: Error) => void} report
  */
 
@@ -118,8 +118,7 @@ export class DevServer {
     const module = await this.#tool.load()
     const options = optionsOf(module)
     await this.#stop()
-    const { allowsDevUsers } = this.#tool
-    this.#server = await AppServer.start(this.#conflux, options, { allowsDevUsers })
+    this.#server = await AppServer.start(this.#conflux, options, this.#tool.mode)
     this.#path = options.path ?? DEFAULT_PATH
     this.#routes = module.routes?.(this.#server)
     return options

@@ -41,17 +41,20 @@ export const readSealKeys = (options, fallback) => {
   return () => keys
 }
 
+/** @param {{ database?: string, relayArgs: string[] }} options */
+export const usesDatabase = ({ database, relayArgs }) =>
+  Boolean(database || process.env.CONFLUX_DATABASE) ||
+  relayArgs.some((it) => it.startsWith('--database'))
+
 /**
  * The key of a `createServer` without `sealKeys`, which is created when it is first needed. Backups
  * lack it, so it is only for development. Rooms that are stored elsewhere could outlive it.
  * @param {{ data: string, url?: string, database?: string, relayArgs: string[] }} options
  * @returns {GetKeys | undefined}
  */
-export const developmentKey = ({ data, url, database, relayArgs }) => {
-  const hasDatabaseFlag = relayArgs.some((it) => it.startsWith('--database'))
-  if (!isDevelopment() || url || database || process.env.CONFLUX_DATABASE || hasDatabaseFlag)
-    return undefined
-  const file = path.resolve(data, SEAL_KEY_FILE)
+export const developmentKey = (options) => {
+  if (!isDevelopment() || options.url || usesDatabase(options)) return undefined
+  const file = path.resolve(options.data, SEAL_KEY_FILE)
   const load = () => {
     ensureKeyFile(file)
     return readSealKeys({ sealKeys: [readFileSync(file, 'utf8')] })()

@@ -329,9 +329,9 @@ export interface ServerSettings {
   /** The URL path under which the server has its routes. Default `/conflux`. */
   path?: string
   /**
-   * The folder for the rooms and the key. Default `conflux-data`. If that does not exist, and neither
-   * `NODE_ENV=production` nor the Vite plugin rules out that it is served, the default is a folder
-   * in `~/.local/state/conflux`. Like `database`, `bus` and `url`, it must not be `undefined` or empty.
+   * The folder for the rooms and the key. Default: `conflux-data` if `NODE_ENV` is `production`, and
+   * otherwise a folder in `~/.local/state/conflux`. Like `database`, `bus` and `url`, it must not be
+   * `undefined` or empty.
    */
   data?: string | undefined
   /**
