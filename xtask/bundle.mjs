@@ -4,6 +4,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
+import manifest from '../package.json' with { type: 'json' }
 
 /** Has the libraries that are bundled into the package, wherever that is built. */
 export const NODE_MODULES = fileURLToPath(new URL('../node_modules', import.meta.url))
@@ -171,7 +172,7 @@ export const bundle = async (folder) => {
       outdir: '.',
       platform: 'node',
       inject: [],
-      external: ['./node.cjs', './relaysocket.cjs', 'vite', 'jiti', 'get-tsconfig'],
+      external: ['./node.cjs', './relaysocket.cjs', 'vite', ...Object.keys(manifest.dependencies)],
     }),
   ])
   const inputs = results

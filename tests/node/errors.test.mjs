@@ -15,8 +15,6 @@ const NO_CODES = [
   'BAD_SNAPSHOT',
   // Parts of a token, and a tag name.
   'ES256', 'HS256', 'JWT', 'RS256', 'INPUT',
-  // Of `import.meta.env`.
-  'DEV', 'PROD',
   // HTTP methods.
   'DELETE', 'GET', 'HEAD', 'OPTIONS', 'POST', 'PUT',
   // Of the HTTP API. An app waits instead.

@@ -153,7 +153,8 @@ it(
     for (const hidden of ['/metrics', '/api/rooms', '/conflux-data/relay.key'])
       assert.equal((await fetch(site + hidden)).status, 404, hidden)
 
-    assert.equal((await fetch(`${site}/api/health`)).status, 200)
+    assert.equal((await fetch(`${site}/conflux/readyz`)).status, 200)
+    assert.equal((await fetch(`${site}/api/metrics`)).status, 403)
     await eventually(() => output.includes('doc-1 has 1 to-dos'))
 
     const commands = await block('operations', 'backup', 'sh')

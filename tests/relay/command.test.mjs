@@ -1,59 +1,16 @@
-// The command `conflux`, in projects as people have them: without `"type": "module"`.
+// The command `conflux`: its restarts, environment, routes and signals.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { utimesSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
 import http from 'node:http'
 import path from 'node:path'
 import { it } from 'node:test'
 import { needsUnix } from '../needs.mjs'
-import { freePort, packageDir } from '../node/support.mjs'
+import { freePort } from '../node/support.mjs'
 import { project, relaysOf, requestToken, visitor } from './app-server.mjs'
-import { eventually, start } from './support.mjs'
-
-const { bin } = JSON.parse(readFileSync(path.join(packageDir, 'package.json'), 'utf8'))
-
-const RULES = `enum Kind { Old = 'old', New = 'new' }
-  export const methods = { add: (text: string) => Kind.Old + ' ' + text }`
-const SERVER = `import { reduce } from './app.js'
-  import { methods } from '@/rules'
-  const data: string = await Promise.resolve('stored')
-  const authorize = ({ headers }, room, devUser) => ({ sub: headers.cookie ?? devUser, role: 'write' })
-  export default { methods, reduce, authorize, data }
-  export const routes = () => async ({ url }, response, next) => {
-    if (url === '/fail') throw new Error('the secret cause')
-    if (url === '/env') response.end(JSON.stringify([process.env.NODE_ENV, process.env.NAME]))
-    else next()
-  }`
-const FILES = {
-  'package.json': '{}',
-  'tsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["./src/*"] } } } // a comment',
-  'src/rules.ts': RULES,
-  'server.ts': SERVER,
-}
-
-const launch = (t, cwd, args, env) =>
-  start(t, process.execPath, [path.join(packageDir, bin.conflux), ...args], {
-    cwd,
-    env: { ...process.env, NODE_ENV: undefined, ...env },
-    killSignal: 'SIGTERM',
-  })
-
-const serve = async (t, command, files, env) => {
-  const [cwd, port] = [project({ ...FILES, ...files }), await freePort()]
-  const it = launch(t, cwd, [command, '--port', port], env)
-  const site = `http://127.0.0.1:${port}`
-  /** Saves a file as Vim does, and waits for what the command then prints. */
-  const save = (name, text, expected = /listening/) => {
-    const file = path.join(cwd, name)
-    it.log = ''
-    writeFileSync(`${cwd}.saved`, text)
-    renameSync(`${cwd}.saved`, file)
-    return it.logged(expected)
-  }
-  await it.logged(/listening|has stopped/)
-  const get = async (route) => (await fetch(`${site}${route}`)).text()
-  return Object.assign(it, { cwd, port, site, save, get })
-}
+import { FILES, RULES, SERVER, launch, serve } from './command.mjs'
+import { eventually, run } from './support.mjs'
 
 it('`dev` runs TypeScript, restarts after an edit, and keeps the rooms', async (t) => {
   const dev = await serve(t, 'dev')
@@ -63,9 +20,9 @@ it('`dev` runs TypeScript, restarts after an edit, and keeps the rooms', async (
   await ann.perform('add', ['tea'])
   assert.deepEqual(ann.getState(), ['old milk', 'new tea'])
 
-  await dev.save('src/rules.ts', 'export const methods = {', /rules\.ts:1:24[^]*has stopped/)
+  await dev.save('src/rules.ts', 'export const methods = {', /rules\.ts:1:25[^]*has stopped/)
   const pending = ann.perform('add', ['jam'])
-  await dev.save('src/rules.ts', "export { methods } from './more'", /\.\/more[^]*has stopped/)
+  await dev.save('src/rules.ts', "export { methods } from './more'", /src.more[^]*has stopped/)
   await dev.save('src/more.ts', RULES)
   await pending
   assert.deepEqual(ann.getState(), ['old milk', 'new tea', 'old jam'])
@@ -89,21 +46,49 @@ it('`dev` also follows ES modules, JSON and .env files', async (t) => {
   assert.equal(await dev.get('/env'), '["development","Ann"]')
 })
 
-it('`dev` waits for a fix after an uncaught error', async (t) => {
+it('`dev` follows the configs that an alias needs, also a broken one', async (t) => {
+  const aliasTo = (folder) => FILES['tsconfig.json'].replace('src', folder)
   const dev = await serve(t, 'dev', {
-    'server.ts': SERVER.replace(
-      "throw new Error('the",
-      "void Promise.reject(new Error('the",
-    ).replace("cause')", "cause'))"),
+    'tsconfig.json': '{ "extends": "./config/base.json" }',
+    'config/base.json': aliasTo('../src'),
+    'other/rules.ts': RULES.replace('Kind.Old +', 'Kind.New +'),
   })
-  await dev.get('/fail')
-  await dev.logged(/the secret cause[^]*has stopped\. Save server\.ts/)
+  await dev.save('config/base.json', aliasTo('../other'))
+  assert.equal(await visitor(t, dev.site).perform('add', ['milk']), 'new milk')
+  await dev.save('tsconfig.json', '{ "compilerOptions": ', /tsconfig\.json[^]*has stopped/)
+  dev.log = ''
+  await writeFile(path.join(dev.cwd, 'tsconfig.json'), aliasTo('src'))
+  await dev.logged(/listening/)
+})
+
+it('`dev` reads a .env that is a pipe, and does not watch it', { skip: needsUnix }, async (t) => {
+  const cwd = project({ ...FILES, 'server.ts': `${SERVER}\nconsole.log('NAME', process.env.NAME)` })
+  const pipe = path.join(cwd, '.env')
+  await run('mkfifo', [pipe])
+  const dev = launch(t, cwd, ['dev', '--port', '0'])
+  await writeFile(pipe, 'NAME=Ann')
+  await dev.logged(/NAME Ann[^]*listening/)
+  const [relay] = relaysOf(path.join(cwd, 'stored'))
+  // A restart would wait at the pipe. These requests outlast several rounds of polling.
+  const [site] = await dev.logged(/http:\S+\d/)
+  for (const began = Date.now(); Date.now() - began < 1000;) {
+    utimesSync(pipe, new Date(), new Date())
+    assert.equal((await fetch(`${site}/conflux/readyz`)).status, 200)
+  }
+  assert.deepEqual(relaysOf(path.join(cwd, 'stored')), [relay])
+})
+
+it('`dev` waits for a fix after an uncaught error at its start', async (t) => {
+  const failing = `${SERVER}\nPromise.reject(new Error('no database'))`
+  const dev = await serve(t, 'dev', { 'server.ts': failing })
+  await dev.logged(/no database[^]*has stopped\. Save server\.ts/)
   await dev.save('server.ts', SERVER)
   assert.equal(await visitor(t, dev.site).perform('add', ['milk']), 'old milk')
 })
 
 it('a signal ends `dev` while the module loops', { skip: needsUnix }, async (t) => {
   const cwd = project({
+    'package.json': '{}',
     'server.js': "require('fs').writeSync(1, `in ${process.pid}.`); for (;;);",
   })
   const dev = launch(t, cwd, ['dev'])
@@ -112,19 +97,60 @@ it('a signal ends `dev` while the module loops', { skip: needsUnix }, async (t) 
   assert.throws(() => process.kill(Number(pid), 0), { code: 'ESRCH' })
 })
 
-for (const config of ['jsconfig.json', 'tsconfig.app.json']) {
-  it(`the module can use the aliases of ${config}, and what its bundler provides`, async (t) => {
-    const { site } = await serve(t, 'start', {
-      'tsconfig.json': '{}',
-      [config]: FILES['tsconfig.json'],
-      'src/rules.ts': `import 'server-only'
-        import '@fastify/cookie'
-        const { DEV, PROD, MODE } = import.meta.env
-        export const methods = { add: () => [Boolean(DEV), Boolean(PROD), MODE] }`,
-    })
-    assert.deepEqual(await visitor(t, site, 'ann').perform('add'), [false, true, 'production'])
-  })
-}
+it('.env files are read as in Next.js, and replace no variable', async (t) => {
+  const expected = {
+    EMPTY: '',
+    AFTER: 'libsql://db.example.org',
+    PASSWORDS: '{"ann":"pw"}',
+    JOINED: 'Ann/Ann',
+    PRICE: '$five',
+    SECRET: 'a$b',
+    MODE: 'sandbox',
+    DEV: 'false',
+    PROD: undefined,
+  }
+  const { get } = await serve(
+    t,
+    'start',
+    {
+      // A Python environment.
+      '.env/pyvenv.cfg': '',
+      '.env.production': 'SECRET=public\nDEV=false\nPASSWORDS="{"ann":"pw"}"',
+      '.env.local':
+        'EMPTY= \nAFTER=libsql://db.example.org\nNAME=Ann\nJOINED=$NAME/${NAME}\nPRICE=\\$five',
+      'server.ts': SERVER.replace(/\[process.*?\]/, '[process.env, import.meta.env]'),
+    },
+    { MODE: 'sandbox', SECRET: 'a$b' },
+  )
+  const [env, meta] = JSON.parse(await get('/env'))
+  for (const [name, value] of Object.entries(expected)) assert.equal(env[name], value, name)
+  const { MODE, DEV, PROD, SSR, NAME } = meta
+  assert.deepEqual([MODE, DEV, PROD, SSR, NAME], ['production', false, true, true, 'Ann'])
+})
+
+it('only `start` follows PORT and HOST, and only those of the real environment', async (t) => {
+  const [PORT, own] = [await freePort(), await freePort()]
+  const addressOf = async (args, env, dotenv = '') => {
+    const server = launch(t, project({ ...FILES, '.env': dotenv }), args, env)
+    const [, address] = await server.logged(/listening at http:\/\/(.+)\/conflux/)
+    await server.stop()
+    return address
+  }
+  const assigned = { PORT, HOST: 'localhost' }
+  assert.equal(await addressOf(['start'], assigned), `localhost:${PORT}`)
+  assert.equal(await addressOf(['start'], { PORT }, 'HOST=localhost'), `127.0.0.1:${PORT}`)
+  assert.equal(await addressOf(['start'], assigned, `CONFLUX_PORT=${own}`), `127.0.0.1:${own}`)
+  assert.equal(await addressOf(['start', '--port', own], assigned), `127.0.0.1:${own}`)
+  // The default port may be taken, so these fail before they listen.
+  for (const [command, env, dotenv] of [
+    ['start', {}, 'PORT=app'],
+    ['dev', { PORT: 'app' }, ''],
+  ]) {
+    const files = { 'server.js': "throw new Error('the port is fine')", '.env': dotenv }
+    const server = launch(t, project(files), [command], env)
+    assert.equal((await server.logged(/the port (is fine|must)/))[1], 'is fine', command)
+  }
+})
 
 const statusOf = async (port, headers) => {
   const options = { host: '127.0.0.1', port, path: '/conflux/token?room=r', method: 'POST' }
@@ -158,13 +184,61 @@ it('`start` has no made-up users, other origins or development secrets', async (
   assert.equal(await statusOf(port, { cookie: 'ann', host: 'rooms.example' }), 200)
 })
 
-it('a failing route is logged, and no file is served', async (t) => {
-  const server = await serve(t, 'start')
-  assert.match(await server.get('/fail'), /^conflux: the route has failed/)
-  await server.logged(/the secret cause/)
-  for (const route of ['/', '/server.ts', '/stored/auth.key'])
-    assert.match(await server.get(route), /this is the room server/)
+const FAILURES = {
+  thrown: 'throw failure()',
+  // As Better Auth and execFileSync report theirs.
+  named: "throw failure({ status: 'UNAUTHORIZED', statusCode: 401 })",
+  exited: 'next(failure({ status: 1 }))',
+  nothing: 'throw undefined',
+  late: 'response.end(); setTimeout(() => { throw failure() })',
+  floating: 'response.end(); void Promise.reject(failure())',
+  inListener: "request.on('end', () => { response.end(); throw failure() }).resume()",
+}
+for (const command of ['dev', 'start']) {
+  it(`no error in a route ends \`${command}\``, async (t) => {
+    const cases = Object.entries(FAILURES).map(([name, code]) => `case '/${name}': ${code}; return`)
+    const server = await serve(t, command, {
+      'server.ts': `${SERVER.replace('export const routes', 'const unused')}
+        const failure = (more) => Object.assign(new Error('the secret\\nforged line'), more)
+        export const routes = () => async (request, response, next) => {
+          switch (request.url) { ${cases.join('\n')} }
+        }`,
+    })
+    const statuses = []
+    for (const name of Object.keys(FAILURES)) {
+      server.log = ''
+      const response = await fetch(`${server.site}/${name}`)
+      statuses.push(response.status)
+      if (command === 'start') assert.doesNotMatch(await response.text(), /secret/)
+      await server.logged(/the app's code has failed\n.*(the secret\n|thrown undefined)/)
+      assert.doesNotMatch(server.log, /^forged/m)
+    }
+    assert.deepEqual(statuses, [500, 401, 500, 500, 200, 200, 200])
+    assert.equal(await visitor(t, server.site, 'ann').perform('add', ['milk']), 'old milk')
+  })
+}
+
+it('no file is served, and any page can read why', async (t) => {
+  const { site } = await serve(t, 'start')
+  for (const route of ['/', '/server.ts', '/stored/relay.key', '/ws']) {
+    const response = await fetch(`${site}${route}`)
+    assert.match(await response.text(), /this is the room server.* ends with \/conflux\n/)
+    assert.equal(response.headers.get('access-control-allow-origin'), '*')
+  }
 })
+
+it(
+  'the health check needs no login, and fails without the relay',
+  { skip: needsUnix },
+  async (t) => {
+    const { site, cwd } = await serve(t, 'start')
+    const check = async (method) => (await fetch(`${site}/conflux/readyz`, { method })).status
+    assert.deepEqual([await check('GET'), await check('HEAD')], [200, 200])
+    process.kill(relaysOf(path.join(cwd, 'stored'))[0], 'SIGKILL')
+    assert.equal(await check('GET'), 502)
+    await eventually(async () => (await check('GET')) === 200)
+  },
+)
 
 it("`authorize` gets the request of the module's Express app", async (t) => {
   const { site } = await serve(t, 'start', {
@@ -178,12 +252,6 @@ it("`authorize` gets the request of the module's Express app", async (t) => {
 })
 
 for (const command of ['dev', 'start']) {
-  it(`\`${command}\` has the data folder of createServer()`, async (t) => {
-    const { cwd, log } = await serve(t, command, { 'server.ts': SERVER.replace(', data }', ' }') })
-    assert.match(log, /listening at http:\/\/127\.0\.0\.1:\d+\/conflux/)
-    assert.equal(existsSync(path.join(cwd, 'conflux-data')), command === 'start')
-  })
-
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGKILL']) {
     it(`\`${command}\` leaves no process after ${signal}`, { skip: needsUnix }, async (t) => {
       const server = await serve(t, command)

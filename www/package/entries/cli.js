@@ -1,13 +1,14 @@
 #!/usr/bin/env node
 // The command `conflux`, which runs a room server from the app's module.
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { parseArgs, parseEnv } from 'node:util'
+import { parseArgs } from 'node:util'
+import nextEnv from '@next/env'
 import { fail } from '../common/errors.js'
-import { describe } from '../common/options.js'
-import { CONFIGS, importModule } from '../server/import-module.js'
+import { describe, invalid } from '../common/options.js'
+import { importModule } from '../server/import-module.js'
 import { Watcher, isSupervised, supervise } from '../server/reload.js'
-import { serveModule } from '../server/serve-module.js'
+import { logFailure, serveModule } from '../server/serve-module.js'
 import conflux from './node.cjs'
 
 const USAGE = `Usage: conflux dev|start [FILE] [--port 4000] [--host 127.0.0.1]
@@ -18,7 +19,8 @@ the options of createServer().
   dev    For development. Restarts when you edit the code, and passes \`devUser\` to \`authorize\`.
   start  For production.
 
-CONFLUX_PORT and CONFLUX_HOST can replace the flags. Variables also come from your .env files.`
+CONFLUX_PORT and CONFLUX_HOST can replace the flags, also in your .env files. Without them, \`start\`
+follows a PORT in the environment, and the HOST beside it.`
 
 /** @param {string} message */
 const badUsage = (message) => fail('INVALID_OPTIONS', `${message}\n\n${USAGE}`)
@@ -45,30 +47,34 @@ const findModule = (given) => {
 }
 
 /**
- * Reads the .env files of a mode, in the order of Next.js. A variable keeps its first value.
- * Returns their names, including those of the missing ones.
+ * Reads the .env files of a mode. Returns their names, including those of the missing ones.
  * @param {string} mode
  */
 const loadEnv = (mode) => {
-  // The app's code also gets these as `import.meta.env`.
-  const flag = mode === 'production' ? 'PROD' : 'DEV'
-  Object.assign(process.env, { NODE_ENV: mode, MODE: mode, [flag]: 'true' })
-  const files = [`.env.${mode}.local`, '.env.local', `.env.${mode}`, '.env']
-  for (const file of files.filter(existsSync)) {
-    // Unlike `process.loadEnvFile`, this removes a byte order mark.
-    const variables = parseEnv(new TextDecoder().decode(readFileSync(file)))
-    for (const [name, value] of Object.entries(variables)) process.env[name] ??= value
+  const given = { ...process.env, NODE_ENV: mode }
+  process.env.NODE_ENV = mode
+  /** @type {(message: string, cause: Error) => never} */
+  const error = (message, cause) => {
+    throw invalid(`${message}: ${cause.message}`)
   }
-  return files
+  nextEnv.loadEnvConfig(process.cwd(), mode === 'development', { info() {}, error }, true)
+  // If a file has the name of a variable, the library expands each `$` in that variable too.
+  Object.assign(process.env, given)
+  return [`.env.${mode}.local`, '.env.local', `.env.${mode}`, '.env']
 }
 
-/** @param {{ port?: string, host?: string }} flags */
-const addressOf = (flags) => {
-  const port = flags.port ?? (process.env.CONFLUX_PORT || '4000')
+/**
+ * @param {{ port?: string, host?: string }} flags
+ * @param {{ PORT?: string, HOST?: string }} assigned What a hosting service has set.
+ */
+const addressOf = (flags, assigned) => {
+  const { CONFLUX_PORT, CONFLUX_HOST } = process.env
+  const port = flags.port ?? (CONFLUX_PORT || assigned.PORT || '4000')
   if (!/^\d+$/.test(port.trim()) || Number(port) > 65_535)
     throw badUsage(`the port must be a number up to 65535, and is ${describe(port)}`)
-  // Node.js would take an empty host for every interface.
-  return { port: Number(port), host: flags.host || process.env.CONFLUX_HOST || '127.0.0.1' }
+  // Beside another port, HOST is that of the app. Node.js would take an empty one for every interface.
+  const host = flags.host || CONFLUX_HOST || (port === assigned.PORT && assigned.HOST)
+  return { port: Number(port), host: host || '127.0.0.1' }
 }
 
 /**
@@ -94,13 +100,20 @@ const main = async () => {
   const file = findModule(given)
   if (isDev && !isSupervised) return supervise()
 
+  // In development and in .env files, these are the app's own.
+  const { PORT, HOST } = isDev ? {} : process.env
   const envFiles = loadEnv(isDev ? 'development' : 'production')
-  const address = addressOf(values)
+  const address = addressOf(values, { PORT, HOST })
   /** @type {Promise<{ close(): Promise<void> } | void>} */
   let running = Promise.resolve()
   // Closing saves each room's state, so that the next release need not replay its actions.
   const exit = async (/** @type {number} */ code) => {
-    await (await running)?.close()
+    try {
+      await (await running)?.close()
+    } catch (error) {
+      print(error)
+      process.exit(code || 1)
+    }
     process.exit(code)
   }
   const watcher = isDev ? new Watcher(exit) : undefined
@@ -112,15 +125,18 @@ const main = async () => {
     console.error(`The room server has stopped. Save ${path.basename(file)} to start it again.`)
   }
   if (watcher) process.on('uncaughtException', waitForFix)
-  for (const name of [file, ...envFiles, ...CONFIGS]) watcher?.add(path.resolve(name))
+  for (const name of [file, 'package.json', ...envFiles]) watcher?.add(path.resolve(name))
 
   try {
-    const module = await importModule(file, watcher?.add.bind(watcher))
+    const module = await importModule(file, (read) => watcher?.add(read))
     // Until here, a signal also ends a module that loops.
     for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => exit(0))
     const starting = serveModule(conflux, module, { ...address, isDev })
     running = starting.catch(() => {})
-    console.log(`The room server is listening at ${(await starting).url}`)
+    const { url } = await starting
+    // A route can also fail in a callback, or in a promise that it does not await.
+    process.off('uncaughtException', waitForFix).on('uncaughtException', logFailure)
+    console.log(`The room server is listening at ${url}`)
   } catch (error) {
     if (!watcher) throw error
     await waitForFix(error)

@@ -1,6 +1,6 @@
 // The routes of `createServer` on the app's port: tokens, the room socket, files, reading a history,
-// private views, and on request those of `connectServer`. The relay's other routes are not reachable
-// from here.
+// private views, a health check, and on request those of `connectServer`. The relay's other routes
+// are not reachable from here.
 import { fail } from '../common/errors.js'
 import { TOKEN_HEADER } from '../common/relay-http.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
@@ -52,6 +52,7 @@ const ROUTES = new Map([
   ['/token', ['POST']],
   [START_OVER, ['POST']],
   ['/ws', ['GET']],
+  ['/readyz', ['GET', 'HEAD']],
   [VIEW, ['POST']],
   [`${FILES}/states`, ['POST']],
   [HISTORY, ['GET']],

@@ -9,6 +9,7 @@ import path from 'node:path'
 const RESTART = 75
 /** After so many ms, a run that does not stop is killed: the app's code may be in a loop. */
 const PATIENCE = 5_000
+const CONFIGS = ['package.json', 'tsconfig.json', 'jsconfig.json']
 
 export const isSupervised = process.env.CONFLUX_SUPERVISOR === String(process.ppid)
 
@@ -49,18 +50,21 @@ export class Watcher {
   /**
    * Polling also notices a file that is new, that an editor replaces, or that a container mounts.
    * @param {string} file
+   * @param {'isFile' | 'isDirectory'} [kind] Others do not count: reading a pipe changes its time.
    */
-  add(file) {
-    if (this.#files.has(file) || /[/\\]node_modules[/\\]/.test(file)) return
+  add(file, kind = 'isFile') {
+    if (this.#files.has(file)) return
     this.#files.add(file)
     watchFile(file, { interval: 200 }, (now, before) => {
-      if (now.mtimeMs !== before.mtimeMs) this.#exit(RESTART)
+      if ((now[kind]() || before[kind]()) && now.mtimeMs !== before.mtimeMs) this.#exit(RESTART)
     })
   }
 
-  /** After a failure, the fix may be a new file or package. */
+  /** After a failure, the fix may be in a file that is new, or that could not be parsed. */
   addFolders() {
-    for (const file of [...this.#files]) this.add(path.dirname(file))
-    this.add(path.resolve('package.json'))
+    for (const folder of [...this.#files].map((file) => path.dirname(file))) {
+      this.add(folder, 'isDirectory')
+      for (const name of CONFIGS) this.add(path.join(folder, name))
+    }
   }
 }

@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import http from 'node:http'
 import net from 'node:net'
+import finalhandler from 'finalhandler'
 import { invalid } from '../common/options.js'
 import { AppServer } from './app-server.js'
 import { attach } from './attach.js'
@@ -9,12 +10,19 @@ import { checkOutside } from './data-folder.js'
 import { optionsOf } from './dev-server.js'
 import { refuse } from './forward.js'
 import { DEFAULT_PATH } from './gateway.js'
+import { reporter } from './reporting.js'
 
 /** @import { IncomingMessage } from 'node:http' */
 /** @import { Conflux } from '../api/context.js' */
 
 /** The folders that frameworks publish. */
 const PUBLIC = ['public', 'static', 'dist']
+
+/**
+ * The error may quote a request, so its text is escaped.
+ * @param {unknown} cause
+ */
+export const logFailure = (cause) => reporter()(new Error("the app's code has failed", { cause }))
 
 /** @param {string} [url] */
 const hostOf = (url = '') => URL.parse(url)?.hostname.replace(/^\[|\]$/g, '') ?? ''
@@ -44,6 +52,7 @@ const isKnownHost = ({ headers }, allowOrigins = []) => {
  */
 export const serveModule = async (conflux, module, { port, host, isDev }) => {
   const options = optionsOf(module)
+  const { path = DEFAULT_PATH } = options
   if (typeof options.data === 'string')
     for (const folder of PUBLIC) checkOutside(options.data, folder)
   const mode = isDev ? { allowsDevUsers: true, isOwnPage } : {}
@@ -59,15 +68,18 @@ export const serveModule = async (conflux, module, { port, host, isDev }) => {
       if (isDev && !isKnownHost(request, options.allowOrigins))
         return refuse(response, 403, "this host is not allowed: add the page's to `allowOrigins`")
       if (server.gateway.handleRequest(request, response)) return
-      const finish = (/** @type {any} */ error) => {
-        if (!error) return refuse(response, 404, 'this is the room server: open your app instead')
-        console.error(error)
-        refuse(response, error.status ?? 500, "the route has failed: see the server's log")
+      const finish = finalhandler(request, response, { onerror: logFailure })
+      /** @param {unknown} [error] */
+      const next = (error) => {
+        if (error || response.headersSent) return finish(error)
+        // A page with a wrong `channel.url` reads this, and shows it in its error.
+        response.setHeader('access-control-allow-origin', '*')
+        refuse(response, 404, `this is the room server. Its address for pages ends with ${path}`)
       }
       try {
-        await (routes ? routes(request, response, finish) : finish(undefined))
+        await (routes ? routes(request, response, next) : next())
       } catch (error) {
-        finish(error)
+        finish(error || new Error(`the route has thrown ${error}`))
       }
     })
     const { gateway } = server
@@ -84,5 +96,5 @@ export const serveModule = async (conflux, module, { port, host, isDev }) => {
   }
   const address = /** @type {net.AddressInfo} */ (listener.address())
   const name = net.isIPv6(host) ? `[${host}]` : host
-  return { url: `http://${name}:${address.port}${options.path ?? DEFAULT_PATH}`, close }
+  return { url: `http://${name}:${address.port}${path}`, close }
 }

@@ -45,6 +45,8 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/file-copies.test.mjs",
     "tests/relay/vite.test.mjs",
     "tests/relay/command.test.mjs",
+    "tests/relay/command-modules.test.mjs",
+    "tests/relay/data-folders.test.mjs",
     "tests/relay/latest-state.test.mjs",
     "tests/relay/first-view-route.test.mjs",
     "relay/tests/restless.rs",
