@@ -1,7 +1,6 @@
 // The default data folders: the mode alone chooses one, and no rooms seem to vanish.
 import assert from 'node:assert/strict'
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync } from 'node:fs'
-import { rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
 import { project, visitor } from './app-server.mjs'
@@ -34,7 +33,8 @@ for (const order of [
   ['start', 'dev'],
 ]) {
   it(`each command has its own rooms, after ${order.join(' and ')}`, async (t) => {
-    const { cwd } = create()
+    const { cwd, inside } = create()
+    mkdirSync(inside)
     for (const command of order)
       assert.equal((await visit(t, cwd, command, command)).items, command)
     for (const command of order)
@@ -57,8 +57,8 @@ it("production stops if only 0.6.0's other folder has rooms, and both ways out w
   writeFileSync(/the empty file (.*)/.exec(failure)[1], '')
   assert.equal((await visit(t, cwd, 'start')).failure, undefined)
   age(folder)
-  for (const name of readdirSync(folder))
-    renameSync(path.join(folder, name), path.join(inside, name))
+  rmSync(inside, { recursive: true })
+  renameSync(folder, inside)
   assert.equal((await visit(t, cwd, 'start', 'c')).items, 'a b c')
 })
 
@@ -71,6 +71,7 @@ it('production starts if both folders have rooms', async (t) => {
 
 it("development copies the rooms of 0.6.0's conflux-data once, with their seal key", async (t) => {
   const { cwd, inside } = create()
+  age((await visit(t, cwd, 'dev')).folder)
   await visit(t, cwd, 'start', 'a')
   age(inside)
   writeFileSync(path.join(inside, 'seal.key'), 'k'.repeat(64))
@@ -79,6 +80,21 @@ it("development copies the rooms of 0.6.0's conflux-data once, with their seal k
   assert.equal(readFileSync(path.join(folder, 'seal.key'), 'utf8'), 'k'.repeat(64))
   assert.equal((await visit(t, cwd, 'start', 'c')).items, 'a c')
   assert.equal((await visit(t, cwd, 'dev', 'd')).items, 'a b d')
+  rmSync(folder, { recursive: true })
+  assert.equal((await visit(t, cwd, 'dev', 'e')).items, 'e')
+})
+
+it('production needs no home folder', async (t) => {
+  const withoutHome = `import os from 'node:os'
+    os.homedir = () => { throw new Error('ENOENT') }
+    process.getBuiltinModule('module').syncBuiltinESMExports()`
+  const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(withoutHome)}`
+  const server = launch(t, create().cwd, ['start', '--port', '0'], {
+    NODE_OPTIONS,
+    XDG_STATE_HOME: '',
+  })
+  await eventually(() => server.hasExited || /listening/.test(server.log))
+  assert.match(server.log, /listening/)
 })
 
 it('createServer goes by NODE_ENV, and does not guess whether conflux-data is meant', async () => {

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs'
 import http from 'node:http'
 import net from 'node:net'
 import path from 'node:path'
-import { isProduction } from '../common/development.js'
 import { fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
 import { httpUrl } from '../common/relay-http.js'
@@ -245,8 +244,6 @@ export class AppServer {
     const data = path.resolve(this.#options.data)
     const program = process.env.CONFLUX_RELAY || packagedRelay(conflux).program()
     if (this.#project && !usesDatabase(this.#options)) checkOtherMode(this.#project, program)
-    if (this.#project && !isProduction())
-      console.info(`conflux: the data folder is ${data}, because NODE_ENV is not "production"`)
     const keyFile = storeKey(data, /** @type {string | Uint8Array | undefined} */ (key))
     this.#key = readFileSync(keyFile)
     // Other users of the machine can read a process's arguments, and these have passwords.
