@@ -43,6 +43,7 @@ it('CommonJS files and packages work as in Node.js, and share modules with ES on
     'data.json': '{ "n": 1 }',
     'typed.cts': 'const n: number = 2; module.exports = n',
     'old.js': `require('server-only')
+      // Not import.meta.env.
       require('./count').list.push(require('./data.json').n, require('./typed.cts'), 010)
       try { require('absent') } catch ({ code }) { exports.code = code }
       exports.rest = [typeof require.cache, __filename.slice(-6), this === exports]`,
@@ -77,6 +78,31 @@ it('all of TypeScript works, and so do JSX and JSON', async (t) => {
   assert.deepEqual(await resultOf(t, files), [1, 3, 4, 5, 'decorated', 'ptext', true])
 })
 
+it('`import.meta.resolve` gives a folder, and an optional import keeps its error code', async (t) => {
+  const files = {
+    'package.json': '{ "type": "module" }',
+    'tsconfig.json': '{ "extends": ',
+    'public/index.js': '',
+    'marked.ts': 'const mark = () => { globalThis.marked = true }\n@mark class Marked {}',
+    'server.ts': `import './marked'
+      const code = await import('absent').catch((error) => error.code)
+      ${log("[import.meta.resolve('./public/').slice(-7), code, globalThis.marked]")}`,
+  }
+  assert.deepEqual(await resultOf(t, files), ['public/', 'ERR_MODULE_NOT_FOUND', true])
+})
+
+it('the app can read the .env files of another folder, as Next.js recommends', async (t) => {
+  const library = json(import.meta.resolve('@next/env'))
+  const files = {
+    '.env': 'OWN=1',
+    'root/.env': 'SHARED=2',
+    'server.js': `import env from ${library}
+      env.loadEnvConfig('root')
+      ${log('[process.env.OWN, process.env.SHARED]')}`,
+  }
+  assert.deepEqual(await resultOf(t, files), ['1', '2'])
+})
+
 const paths = (paths, more) => json({ compilerOptions: { paths }, ...more })
 const references = (...all) => json({ files: [], references: all.map((path) => ({ path })) })
 const SRC = { '@/*': ['./src/*'] }
@@ -107,6 +133,14 @@ const ALIASES = {
       'tsconfig.app.json': paths(SRC, { extends: '@vue/tsconfig/dom.json', include: ['src'] }),
     },
   ],
+  'a config in a folder with # and %': [
+    './C%23 %25/src/main.ts',
+    {
+      'C# %/tsconfig.json': paths(SRC),
+      'C# %/src/main.ts': "export { default } from '@/inner'",
+      'C# %/src/inner.ts': "export default 'rules'",
+    },
+  ],
   'nothing, beside a broken config': ['./src/rules', { 'tsconfig.json': '{ "extends": ' }],
 }
 const importing = (specifier) => ({
@@ -128,6 +162,7 @@ it('an import that fails names its file, and the config that it needs', async (t
       /an alias.*tsconfig\.json/,
     ],
     ['@/rules', { 'tsconfig.json': '{ "extends": ' }, /tsconfig\.json/],
+    ['./bad.cjs', { 'bad.cjs': '\nexports.a = ]' }, /bad\.cjs:2/],
     ['./absent', {}, /Cannot find module .*absent.* imported from .*server\.js/],
     ['./data.json', { 'data.json': '{' }, /data\.json: .*JSON/],
   ])

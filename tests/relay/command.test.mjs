@@ -61,6 +61,17 @@ it('`dev` follows the configs that an alias needs, also a broken one', async (t)
   await dev.logged(/listening/)
 })
 
+it('`dev` waits for a missing file in any folder, and for a valid .env', async (t) => {
+  const dev = await serve(t, 'dev', {
+    'server.ts': SERVER.replace('@/rules', '@/deep/rules'),
+    'src/deep/other.ts': '',
+  })
+  await dev.save('src/deep/rules.ts', RULES)
+  await dev.save('.env', 'NAME=$NAME', /load env from .*\.env: [^]*has stopped/)
+  await dev.save('.env', 'NAME=Ann')
+  assert.equal(await dev.get('/env'), '["development","Ann"]')
+})
+
 it('`dev` reads a .env that is a pipe, and does not watch it', { skip: needsUnix }, async (t) => {
   const cwd = project({ ...FILES, 'server.ts': `${SERVER}\nconsole.log('NAME', process.env.NAME)` })
   const pipe = path.join(cwd, '.env')
@@ -190,6 +201,7 @@ const FAILURES = {
   named: "throw failure({ status: 'UNAUTHORIZED', statusCode: 401 })",
   exited: 'next(failure({ status: 1 }))',
   nothing: 'throw undefined',
+  upstream: "throw failure({ status: 429, headers: { 'retry-after': undefined } })",
   late: 'response.end(); setTimeout(() => { throw failure() })',
   floating: 'response.end(); void Promise.reject(failure())',
   inListener: "request.on('end', () => { response.end(); throw failure() }).resume()",
@@ -199,7 +211,8 @@ for (const command of ['dev', 'start']) {
     const cases = Object.entries(FAILURES).map(([name, code]) => `case '/${name}': ${code}; return`)
     const server = await serve(t, command, {
       'server.ts': `${SERVER.replace('export const routes', 'const unused')}
-        const failure = (more) => Object.assign(new Error('the secret\\nforged line'), more)
+        let count = 0
+        const failure = (more) => Object.assign(new Error('the secret\\nforged ' + count++), more)
         export const routes = () => async (request, response, next) => {
           switch (request.url) { ${cases.join('\n')} }
         }`,
@@ -210,13 +223,26 @@ for (const command of ['dev', 'start']) {
       const response = await fetch(`${server.site}/${name}`)
       statuses.push(response.status)
       if (command === 'start') assert.doesNotMatch(await response.text(), /secret/)
-      await server.logged(/the app's code has failed\n.*(the secret\n|thrown undefined)/)
+      await server.logged(/the app's code has thrown: (the secret[^]* at |undefined)/)
       assert.doesNotMatch(server.log, /^forged/m)
     }
-    assert.deepEqual(statuses, [500, 401, 500, 500, 200, 200, 200])
+    assert.deepEqual(statuses, [500, 401, 500, 500, 429, 200, 200, 200])
     assert.equal(await visitor(t, server.site, 'ann').perform('add', ['milk']), 'old milk')
   })
 }
+
+it('a repeated error is logged once, and a log without a reader ends nothing', async (t) => {
+  const failing = SERVER.replace("url === '/fail'", "url.startsWith('/fail')")
+  const server = await serve(t, 'start', {
+    'server.ts': failing.replace("'the secret cause'", 'url'),
+  })
+  for (const route of ['/fail', '/fail', '/fail', '/fail-last']) await server.get(route)
+  await server.logged(/thrown: \/fail-last \(2 earlier errors/)
+  server.child.stderr.destroy()
+  for (const n of [1, 2, 3, 4]) await server.get(`/fail${n}`)
+  await server.stop()
+  assert.equal(server.child.exitCode, 0)
+})
 
 it('no file is served, and any page can read why', async (t) => {
   const { site } = await serve(t, 'start')

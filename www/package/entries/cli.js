@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 // The command `conflux`, which runs a room server from the app's module.
 import { existsSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import nextEnv from '@next/env'
 import { fail } from '../common/errors.js'
 import { describe, invalid } from '../common/options.js'
 import { importModule } from '../server/import-module.js'
@@ -46,21 +46,26 @@ const findModule = (given) => {
   throw badUsage(`there is no ${names.join(' or ')} in ${process.cwd()}`)
 }
 
-/**
- * Reads the .env files of a mode. Returns their names, including those of the missing ones.
- * @param {string} mode
- */
+/** @param {string} mode */
+const envFilesOf = (mode) => [`.env.${mode}.local`, '.env.local', `.env.${mode}`, '.env']
+
+/** @param {string} mode */
 const loadEnv = (mode) => {
-  const given = { ...process.env, NODE_ENV: mode }
   process.env.NODE_ENV = mode
+  const given = { ...process.env }
   /** @type {(message: string, cause: Error) => never} */
   const error = (message, cause) => {
     throw invalid(`${message}: ${cause.message}`)
   }
-  nextEnv.loadEnvConfig(process.cwd(), mode === 'development', { info() {}, error }, true)
+  const require = createRequire(import.meta.url)
+  /** @type {typeof import('@next/env')} */
+  const { loadEnvConfig } = require('@next/env')
+  loadEnvConfig(process.cwd(), mode === 'development', { info() {}, error }, true)
+  // The library reads files only once, and the app may want to use it for another folder.
+  delete require.cache[require.resolve('@next/env')]
+  delete process.env.__NEXT_PROCESSED_ENV
   // If a file has the name of a variable, the library expands each `$` in that variable too.
   Object.assign(process.env, given)
-  return [`.env.${mode}.local`, '.env.local', `.env.${mode}`, '.env']
 }
 
 /**
@@ -68,13 +73,14 @@ const loadEnv = (mode) => {
  * @param {{ PORT?: string, HOST?: string }} assigned What a hosting service has set.
  */
 const addressOf = (flags, assigned) => {
-  const { CONFLUX_PORT, CONFLUX_HOST } = process.env
-  const port = flags.port ?? (CONFLUX_PORT || assigned.PORT || '4000')
+  const ownPort = flags.port ?? (process.env.CONFLUX_PORT || undefined)
+  // Beside another port, HOST is that of the app.
+  const { PORT = '4000', HOST } = ownPort === undefined && assigned.PORT ? assigned : {}
+  const port = ownPort ?? PORT
   if (!/^\d+$/.test(port.trim()) || Number(port) > 65_535)
     throw badUsage(`the port must be a number up to 65535, and is ${describe(port)}`)
-  // Beside another port, HOST is that of the app. Node.js would take an empty one for every interface.
-  const host = flags.host || CONFLUX_HOST || (port === assigned.PORT && assigned.HOST)
-  return { port: Number(port), host: host || '127.0.0.1' }
+  // Node.js would take an empty host for every interface.
+  return { port: Number(port), host: flags.host || process.env.CONFLUX_HOST || HOST || '127.0.0.1' }
 }
 
 /**
@@ -98,12 +104,17 @@ const main = async () => {
   if (isDev && process.env.NODE_ENV === 'production')
     throw badUsage('`dev` admits made-up users, but NODE_ENV is production: use `start`')
   const file = findModule(given)
-  if (isDev && !isSupervised) return supervise()
+  if (isDev && !isSupervised) {
+    // No edit could correct a flag.
+    addressOf(values, {})
+    return supervise()
+  }
 
   // In development and in .env files, these are the app's own.
   const { PORT, HOST } = isDev ? {} : process.env
-  const envFiles = loadEnv(isDev ? 'development' : 'production')
-  const address = addressOf(values, { PORT, HOST })
+  const mode = isDev ? 'development' : 'production'
+  // If the log's reader has gone, logging that error would cause the next one.
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {})
   /** @type {Promise<{ close(): Promise<void> } | void>} */
   let running = Promise.resolve()
   // Closing saves each room's state, so that the next release need not replay its actions.
@@ -119,15 +130,17 @@ const main = async () => {
   const watcher = isDev ? new Watcher(exit) : undefined
   /** @param {unknown} error */
   const waitForFix = async (error) => {
-    watcher?.addFolders()
     print(error)
     await (await running)?.close()
+    watcher?.addFolders()
     console.error(`The room server has stopped. Save ${path.basename(file)} to start it again.`)
   }
   if (watcher) process.on('uncaughtException', waitForFix)
-  for (const name of [file, 'package.json', ...envFiles]) watcher?.add(path.resolve(name))
+  for (const name of [file, 'package.json', ...envFilesOf(mode)]) watcher?.add(path.resolve(name))
 
   try {
+    loadEnv(mode)
+    const address = addressOf(values, { PORT, HOST })
     const module = await importModule(file, (read) => watcher?.add(read))
     // Until here, a signal also ends a module that loops.
     for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => exit(0))

@@ -17,9 +17,10 @@ const IN_PACKAGE = /[/\\]node_modules[/\\]/
 const ENV = `const MODE = process.env.NODE_ENV, PROD = MODE === 'production'
 export default { ...process.env, MODE, PROD, DEV: !PROD, SSR: true }`
 
-/** @type {(file: string, source: string) => string} */
-const compile = (file, source) => {
+/** @type {(file: string, source: string, isModule: boolean) => string} */
+const compile = (file, source, isModule) => {
   const { code, map, errors } = transformSync(file, source, {
+    ...(isModule && { sourceType: 'module' }),
     sourcemap: true,
     decorator: { legacy: true, emitDecoratorMetadata: true },
     inject: { 'import.meta.env': [`data:text/javascript,${encodeURIComponent(ENV)}`, 'default'] },
@@ -94,12 +95,17 @@ const loadHook = (onFile) => (url, context, next) => {
   const lacksAttribute = conditions.includes('import') && !importAttributes?.type
   if (file.endsWith('.json') && lacksAttribute)
     return { format: 'module', source: jsonModule(file, read()) }
-  if (!PLAIN.test(file) && !COMPILED.test(file)) return next(url, context)
-  const text = read()
-  const source =
-    COMPILED.test(file) || text.includes('import.meta.env') ? compile(file, text) : text
-  const isModule = format?.startsWith('module') || !isCommonJs(source)
-  return { format: isModule ? 'module' : 'commonjs', source }
+  const isDeclaredModule = Boolean(format?.startsWith('module'))
+  /** @param {string} code */
+  const isModule = (code) => isDeclaredModule || !(/\.c[jt]s$/.test(file) || isCommonJs(code))
+  if (COMPILED.test(file)) {
+    const source = compile(file, read(), isDeclaredModule)
+    return { format: isModule(source) ? 'module' : 'commonjs', source }
+  }
+  const text = PLAIN.test(file) ? read() : undefined
+  if (text === undefined || !isModule(text)) return next(url, { ...context, format })
+  const source = text.includes('import.meta.env') ? compile(file, text, true) : text
+  return { format: 'module', source }
 }
 
 /**

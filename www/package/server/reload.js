@@ -2,7 +2,7 @@
 // code's modules, timers or connections remain.
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
-import { watchFile } from 'node:fs'
+import { globSync, watchFile } from 'node:fs'
 import path from 'node:path'
 
 /** The exit code with which a run asks for the next one. */
@@ -62,9 +62,9 @@ export class Watcher {
 
   /** After a failure, the fix may be in a file that is new, or that could not be parsed. */
   addFolders() {
-    for (const folder of [...this.#files].map((file) => path.dirname(file))) {
-      this.add(folder, 'isDirectory')
-      for (const name of CONFIGS) this.add(path.join(folder, name))
-    }
+    const used = [...this.#files].map((file) => path.dirname(file))
+    const near = globSync('{*,*/*,*/*/*,*/*/*/*}/', { exclude: ['**/node_modules'] })
+    for (const folder of [...used, ...near]) this.add(path.resolve(folder), 'isDirectory')
+    for (const folder of used) for (const name of CONFIGS) this.add(path.join(folder, name))
   }
 }

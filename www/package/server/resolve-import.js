@@ -10,7 +10,7 @@ import { ResolverFactory } from 'oxc-resolver'
 
 /** @type {import('oxc-resolver').NapiResolveOptions} */
 const OPTIONS = {
-  extensions: ['.ts', '.tsx', '.mts', '.cts', '.js', '.jsx', '.mjs', '.cjs', '.json'],
+  extensions: ['.mjs', '.js', '.mts', '.ts', '.jsx', '.tsx', '.cjs', '.cts', '.json'],
   extensionAlias: {
     '.js': ['.js', '.ts', '.tsx', '.jsx'],
     '.mjs': ['.mjs', '.mts'],
@@ -26,7 +26,8 @@ const resolver = new ResolverFactory({ tsconfig: 'auto' })
  * @param {string} file
  */
 const configsOf = (file) => {
-  const [own] = resolver.findTsconfigSync(file)?.tsconfigFilePaths ?? []
+  // The library would take a `#` for the start of a fragment.
+  const [own] = resolver.findTsconfigSync(file.replaceAll('#', '\0#'))?.tsconfigFilePaths ?? []
   if (!own) return []
   /** @type {{ path: string }[]} */
   const references = parse(readFileSync(own, 'utf8'))?.references ?? []
@@ -41,22 +42,32 @@ const configsOf = (file) => {
  * @param {OnFile} onFile Gets each config that is needed.
  */
 export const resolveImport = (specifier, { parentURL, conditions }, error, onFile) => {
-  if (!parentURL?.startsWith('file:')) throw error
+  // `import.meta.resolve('./public/')` also comes here, and means the folder itself.
+  if (!parentURL?.startsWith('file:') || specifier.endsWith('/')) throw error
   const file = fileURLToPath(parentURL)
   const options = { ...OPTIONS, conditionNames: [...conditions] }
   const plain = resolver.cloneWithOptions(options).resolveFileSync(file, specifier)
   if (plain.path) return plain.path
+  if (specifier.startsWith('.')) throw error
 
-  const configs = specifier.startsWith('.') ? [] : configsOf(file)
-  for (const configFile of configs) {
-    onFile(configFile)
-    if (!existsSync(configFile)) continue
-    const withAliases = resolver.cloneWithOptions({ ...options, tsconfig: { configFile } })
-    for (const base of withAliases.findTsconfigSync(file)?.tsconfigFilePaths ?? []) onFile(base)
-    const aliased = withAliases.resolveFileSync(file, specifier)
-    if (aliased.path) return aliased.path
+  /** @param {string} why */
+  const explained = (why) =>
+    Object.assign(new Error(`${error.message}\nIf "${specifier}" is an alias: ${why}`), error)
+  /** @type {string[]} */
+  let configs
+  try {
+    configs = configsOf(file)
+    for (const configFile of configs) {
+      onFile(configFile)
+      if (!existsSync(configFile)) continue
+      const withAliases = resolver.cloneWithOptions({ ...options, tsconfig: { configFile } })
+      for (const base of withAliases.findTsconfigSync(file)?.tsconfigFilePaths ?? []) onFile(base)
+      const aliased = withAliases.resolveFileSync(file, specifier)
+      if (aliased.path) return aliased.path
+    }
+  } catch (/** @type {any} */ unreadable) {
+    throw explained(unreadable.message)
   }
   if (configs.length === 0) throw error
-  const hint = `If "${specifier}" is an alias, check that ${configs[0]} declares it, and that the configs which it extends or references exist here`
-  throw Object.assign(new Error(`${error.message}\n${hint}`), error)
+  throw explained(`check that ${configs[0]} has it, and that the configs which it names exist here`)
 }

@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import http from 'node:http'
 import net from 'node:net'
+import { inspect } from 'node:util'
 import finalhandler from 'finalhandler'
 import { invalid } from '../common/options.js'
 import { AppServer } from './app-server.js'
@@ -10,7 +11,7 @@ import { checkOutside } from './data-folder.js'
 import { optionsOf } from './dev-server.js'
 import { refuse } from './forward.js'
 import { DEFAULT_PATH } from './gateway.js'
-import { reporter } from './reporting.js'
+import { reporter, throttle } from './reporting.js'
 
 /** @import { IncomingMessage } from 'node:http' */
 /** @import { Conflux } from '../api/context.js' */
@@ -18,11 +19,15 @@ import { reporter } from './reporting.js'
 /** The folders that frameworks publish. */
 const PUBLIC = ['public', 'static', 'dist']
 
+const report = throttle(reporter())
 /**
- * The error may quote a request, so its text is escaped.
+ * A visitor may cause the error, so its text is escaped and its repetitions are left out.
  * @param {unknown} cause
  */
-export const logFailure = (cause) => reporter()(new Error("the app's code has failed", { cause }))
+export const logFailure = (cause) => {
+  const what = cause instanceof Error ? cause.message : typeof cause
+  report(new Error(`the app's code has thrown: ${what}`, { cause }))
+}
 
 /** @param {string} [url] */
 const hostOf = (url = '') => URL.parse(url)?.hostname.replace(/^\[|\]$/g, '') ?? ''
@@ -68,10 +73,17 @@ export const serveModule = async (conflux, module, { port, host, isDev }) => {
       if (isDev && !isKnownHost(request, options.allowOrigins))
         return refuse(response, 403, "this host is not allowed: add the page's to `allowOrigins`")
       if (server.gateway.handleRequest(request, response)) return
-      const finish = finalhandler(request, response, { onerror: logFailure })
+      const finish = finalhandler(request, response)
+      /** @param {any} error */
+      const fail = (error) => {
+        logFailure(error)
+        // Its `headers` may be those of another service's response.
+        finish({ status: error?.status, statusCode: error?.statusCode, stack: inspect(error) })
+      }
       /** @param {unknown} [error] */
       const next = (error) => {
-        if (error || response.headersSent) return finish(error)
+        if (error) return fail(error)
+        if (response.headersSent) return
         // A page with a wrong `channel.url` reads this, and shows it in its error.
         response.setHeader('access-control-allow-origin', '*')
         refuse(response, 404, `this is the room server. Its address for pages ends with ${path}`)
@@ -79,7 +91,7 @@ export const serveModule = async (conflux, module, { port, host, isDev }) => {
       try {
         await (routes ? routes(request, response, next) : next())
       } catch (error) {
-        finish(error || new Error(`the route has thrown ${error}`))
+        fail(error)
       }
     })
     const { gateway } = server
