@@ -276,6 +276,23 @@ it("a page of another origin gets a token with the user's cookie only if it is a
   assert.deepEqual([...new Set(asked)], [friend])
 })
 
+it('a page of another origin learns why a URL is wrong', async (t) => {
+  const why = 'this is the room server, whose address ends with /conflux'
+  const server = http.createServer((_, response) =>
+    response.writeHead(404, { 'access-control-allow-origin': '*' }).end(`conflux: ${why}\n`),
+  )
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  t.after(() => server.close().closeAllConnections())
+  const page = await (await openContext(t, browser)).newPage()
+  await page.goto(await serve(t, packageDir))
+  const message = await page.evaluate(async (url) => {
+    const { default: conflux } = await import('/browser.js')
+    const node = conflux({ channel: { room: 'r', url }, methods: {}, reduce: (state = 0) => state })
+    return new Promise((resolve) => node.on('error', ({ message }) => resolve(message)))
+  }, siteOf(server))
+  assert.ok(message.includes(why), message)
+})
+
 it('a relative URL works with a relay, with a server, and for unsent work', async (t) => {
   const context = await openContext(t, browser)
   const { address } = await relay(t, ['--static-dir', packageDir])

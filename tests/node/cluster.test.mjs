@@ -408,7 +408,7 @@ describe('websocket', () => {
     await closeAll([...one, ...two])
   })
 
-  it('accepts a WebSocket class without bufferedAmount, and throws without a class', async () => {
+  it('accepts a WebSocket class without bufferedAmount', async () => {
     class Plain extends WebSocket {
       get bufferedAmount() {
         return undefined
@@ -417,8 +417,6 @@ describe('websocket', () => {
     const nodes = ['a', 'b', 'c'].map((id) => node(id, 3, { ...channel('plain'), WebSocket: Plain }))
     await works(nodes)
     await closeAll(nodes)
-    if (typeof globalThis.WebSocket === 'function') return
-    assert.throws(() => node('a', 1, { ...channel('none'), WebSocket: null }), { code: 'UNSUPPORTED' })
   })
 
   it('reconnects when the relay restarts, and nothing acknowledged is lost', async () => {
@@ -458,12 +456,8 @@ describe('websocket', () => {
     await alone.close()
   })
 
-  it('throws if there is no WebSocket class', (t) => {
-    const builtIn = globalThis.WebSocket
-    globalThis.WebSocket = undefined
-    t.after(() => (globalThis.WebSocket = builtIn))
-    const { WebSocket: _, ...bare } = channel('none')
-    assert.throws(() => node('a', 1, bare), { code: 'UNSUPPORTED', message: /channel.WebSocket/ })
+  it('throws if `WebSocket` is no class', () => {
+    assert.throws(() => node('a', 1, { ...channel('none'), WebSocket: {} }), { code: 'UNSUPPORTED', message: /channel.WebSocket/ })
   })
 
   it('keeps trying to connect to an address where nobody listens, until close()', async () => {

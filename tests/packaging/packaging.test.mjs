@@ -350,6 +350,8 @@ describe('Bun', () => {
       const node = conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory' }, methods: { add: (n) => n }, reduce: (sum = 0, n) => sum + n })
       await node.perform('add', [7])
       await node.close()
+      // Only this channel needs a socket class and an AbortController.
+      await conflux({ channel: { name: 'websocket', url: 'ws://127.0.0.1:${await freePort()}/ws', room: 'r' }, methods: {}, reduce: () => 0 }).close()
       console.log('state ' + node.getState())`)
     assert.equal(stdout, 'state 7\n')
   })

@@ -100,9 +100,6 @@ it('outside a page, users with their own token or headers never share a connecti
   })
   const ROLES = { ann: 'write', bob: 'read' }
   // Without a function for the socket, the credentials are all that tells the calls apart.
-  const { WebSocket: builtIn } = globalThis
-  globalThis.WebSocket = WebSocket
-  t.after(() => (globalThis.WebSocket = builtIn))
   for (const [title, credentials] of Object.entries({
     first: (cookie) => ({ headers: () => ({ cookie }) }),
     second: (sub) => ({ token: () => server.token('r', { sub, role: ROLES[sub] }) }),

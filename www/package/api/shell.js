@@ -17,6 +17,7 @@ import { start } from './startup.js'
 
 // For node.cjs, which gets the shell as one file.
 export { CLUSTER_CHANNELS } from '../channels/cluster-channels.js'
+export { nodeWebsocket } from '../channels/node-websocket.js'
 
 /** The largest value of a broadcast, in characters of JSON (src/broadcast.rs). */
 const MAX_BROADCAST = 1024

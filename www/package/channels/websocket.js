@@ -272,9 +272,10 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       socket.send('{}')
     },
     async explain() {
-      const why = 'fetch' in globalThis ? await askWhy(address) : 'is it running?'
-      if (reason !== undefined && !isClosed)
-        reportOnce('RELAY', unreachable(`the relay at ${place(url)}`, `${reason}; ${why}`))
+      const why = await askWhy(address)
+      if (reason === undefined || isClosed) return
+      const both = reason.includes(why) ? reason : `${reason}; ${why}`
+      reportOnce('RELAY', unreachable(`the relay at ${place(url)}`, both))
     },
   }
 
@@ -561,10 +562,8 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   }
 
   const check = () => {
-    if (typeof WebSocket === 'function') return
-    const message =
-      'the channel `websocket` needs WebSocket, which is not available: pass one, such as that of the npm package ws, as `channel.WebSocket`'
-    throw fail('UNSUPPORTED', message)
+    if (typeof WebSocket !== 'function')
+      throw fail('UNSUPPORTED', '`channel.WebSocket` must be a class')
   }
 
   return {

@@ -34,14 +34,24 @@ const HINTS = {
 export const isOutage = (status, text = '') =>
   status === 500 ? !text.startsWith('conflux: ') : status > 500 || [408, 429].includes(status)
 
-/** @param {unknown} url */
-const isRelative = (url) => typeof url === 'string' && /^\.{0,2}\//.test(url)
+/** @param {string} url */
+const isRelative = (url) => /^\s*\.{0,2}\//.test(url)
 
 /**
- * The WebSocket URL for a relative or an HTTP one. Any other is returned as it is.
+ * A relay's URL in a channel. It names the browser's stored data, so only spellings that cannot
+ * connect are changed. At a proxy, the final slash of another path than `/ws` may matter.
  * @param {string} url
  */
-export const socketUrl = (url) => (isRelative(url) ? absolute(url) : url).replace(/^http/, 'ws')
+export const relayUrl = (url) =>
+  (isRelative(url) ? absolute(url).replace(/^http/, 'ws') : url.trim())
+    .replace(/^\w+:/, (scheme) => scheme.toLowerCase())
+    .replace(/\/ws\/+(\?|$)/, '/ws$1')
+
+/**
+ * A URL in its canonical spelling, and without a final slash, so that routes can be appended.
+ * @param {string} url
+ */
+export const baseUrl = (url) => absolute(url).replace(/\/*(\?.*)?$/, '$1')
 
 /** @param {string} url */
 const absolute = (url, option = 'url') => {
@@ -79,9 +89,10 @@ export const keyOfHeaders = (headers) =>
  * Rejects with `isOutage` if the server cannot be reached.
  * @param {string} route
  * @param {ServerChannel} channel
+ * @param {AbortSignal} [signal]
  * @returns {Promise<TokenResponse>}
  */
-export const requestToken = async (route, { room, headers }) => {
+export const requestToken = async (route, { room, headers }, signal) => {
   const user = isDevelopment() && devUser()
   const url = withQuery(route, `${new URLSearchParams({ room, ...(user && { user }) })}`)
   const sent = await (typeof headers === 'function' ? headers() : headers)
@@ -90,7 +101,7 @@ export const requestToken = async (route, { room, headers }) => {
   const outage = (cause) => {
     throw Object.assign(new Error(`${route} cannot be reached`, { cause }), { isOutage: true })
   }
-  const response = await fetch(request).catch(outage)
+  const response = await fetch(request, { signal }).catch(outage)
   const [text, view] = (await response.text().catch(outage)).split(/\n(?={"index")/)
   return { response, text, view }
 }
@@ -120,7 +131,8 @@ const tokenFrom = (route, channel) => {
     Object.assign(token, { hasOwnHeader })
     return text
   }
-  const token = () => from(requestToken(route, channel), false)
+  /** @param {AbortSignal} [signal] */
+  const token = (signal) => from(requestToken(route, channel, signal), false)
   const forRoom = (/** @type {string} */ room) => tokenFrom(route, { ...channel, room })
   return Object.assign(token, { forRoom, from })
 }
@@ -132,12 +144,12 @@ const tokenFrom = (route, channel) => {
  */
 export const urlsOf = (channel) => {
   if (channel?.name === 'websocket')
-    return { url: isRelative(channel.url) ? socketUrl(channel.url) : channel.url }
+    return { url: typeof channel.url === 'string' ? relayUrl(channel.url) : channel.url }
   if (!channel?.room || channel.name !== undefined) return undefined
   const { url = '/conflux' } = channel
   // With a relay's URL, the name has been forgotten, which the core reports.
-  if (!isRelative(url) && !/^https?:/.test(url)) return undefined
-  const base = absolute(url).replace(/\/$/, '')
+  if (!isRelative(url) && !/^\s*https?:/i.test(url)) return undefined
+  const base = baseUrl(url)
   const { tokenUrl = `${base}/token`, token } = channel
   const route = token === undefined ? absolute(tokenUrl, 'tokenUrl') : undefined
   return { url: `${base.replace(/^http/, 'ws')}/ws`, route }

@@ -29,6 +29,12 @@ export const fetchApi = ({ token, WebSocket }, address, bearer, init) => {
 }
 
 /**
+ * Why `fetch` has failed. Node.js says that only in the error's cause.
+ * @type {(error: any) => string}
+ */
+export const faultOf = ({ cause, message }) => cause?.message || cause?.code || message
+
+/**
  * Returns `undefined` if the text is not JSON.
  * @param {string} text
  */

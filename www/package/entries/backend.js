@@ -1,7 +1,8 @@
 // The entry for a backend in another process than its room server. It loads no WebAssembly.
-import { checkNames, describe, invalid } from '../common/options.js'
+import { checkNames } from '../common/options.js'
 import { toAppState } from '../server/app-state.js'
 import { createClient } from '../server/client.js'
+import { readServerUrl } from '../server/read-url.js'
 import { signerFor } from '../server/sign.js'
 
 /** @import * as api from '../types/backend.js' */
@@ -10,13 +11,8 @@ const OPTIONS = ['url', 'key', 'kid', 'audience', 'issuer', 'profile', 'shared',
 
 /** @type {typeof api.connectServer} */
 export const connectServer = (options) => {
-  const { url = '' } = options ?? {}
-  if (!/^https?:[^?#@]+$/.test(url) || !URL.canParse(url)) {
-    const given = describe(options?.url).replace(/\/\/.*@/, '//…@')
-    throw invalid(`\`url\` must look like https://rooms.example.org/conflux, and is ${given}`)
-  }
+  const base = readServerUrl(options?.url)
   checkNames('connectServer', Object.keys(options), OPTIONS)
-  const base = url.trim().replace(/\/+$/, '')
   return createClient({
     fetch: (route, init) => fetch(base + route, { ...init, redirect: 'manual' }),
     sign: signerFor(options),

@@ -1,5 +1,5 @@
 // The entry `conflux-wasm/background`: work that belongs to documents that are no longer open.
-import { socketUrl } from '../common/address.js'
+import { relayUrl } from '../common/address.js'
 import { drawSecret } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
@@ -19,6 +19,9 @@ import { User } from '../storage/journals/user.js'
 
 /** The socket of `channel: { room }`. */
 const SERVER_SOCKET = '/conflux/ws'
+
+/** @param {string} url A relay's, which may also begin with `http`. */
+const socketUrl = (url) => relayUrl(url).replace(/^http/, 'ws')
 
 /** Tells this page's nodes of a new login, and closes its background nodes. */
 const stopAll = async (login = '') => {

@@ -4,10 +4,10 @@ const { Files } = require('../storage/files.cjs')
 const { opened } = require('../common/idle.cjs')
 const { memoryRoom } = require('./memoryroom.cjs')
 const { redis } = require('./redis.cjs')
-const { CLUSTER_CHANNELS, createConflux } = require('./shell.cjs')
+const { CLUSTER_CHANNELS, createConflux, nodeWebsocket } = require('./shell.cjs')
 
 // Test runners that imitate a page leave some of these out.
-const { TextDecoder, TextEncoder } = require('node:util')
+const { TextDecoder, TextEncoder, transferableAbortController } = require('node:util')
 const { setImmediate } = require('node:timers')
 const { BroadcastChannel, MessageChannel } = require('node:worker_threads')
 const missing = { BroadcastChannel, MessageChannel, TextDecoder, TextEncoder, setImmediate }
@@ -27,10 +27,17 @@ const load = () => {
   }
 }
 
+// Under jsdom, the global AbortController makes signals that Node's `fetch` refuses. Bun has
+// only that one.
+const websocket = nodeWebsocket(
+  () => require('./relaysocket.cjs').DefaultSocket,
+  transferableAbortController ?? (() => new AbortController()),
+)
+
 const conflux = createConflux(() => load().CoreNode, {
   // Turbopack miscompiles the shorthand.
   require: require,
-  channels: { ...CLUSTER_CHANNELS, redis },
+  channels: { ...CLUSTER_CHANNELS, redis, websocket },
   memoryRoom: (options, _platform, _report, _isRoom, core) => memoryRoom(options, load().CoreRoom, core),
   missing: () => 'a browser, but this is Node.js',
   isServer: () => true,

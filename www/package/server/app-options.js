@@ -2,6 +2,7 @@
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 import { defaultDataFolder } from './data-folder.js'
 import { DEFAULT_PATH } from './gateway.js'
+import { readRelayUrl } from './read-url.js'
 import { TIMES } from './settings.js'
 
 /** @import { ServerOptions } from '../types/server.js' */
@@ -156,6 +157,7 @@ export const readOptions = (given, project) => {
   }
   if (options.onError !== undefined) checkFunction('onError', options.onError)
   checkRelay(options)
+  if (options.url !== undefined) options.url = readRelayUrl(options.url)
   const { path = DEFAULT_PATH, url } = options
   const { data = url === undefined ? defaultDataFolder(project) : '' } = options
   const flags = {

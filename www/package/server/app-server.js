@@ -302,6 +302,6 @@ export class AppServer {
    */
   #locate(route) {
     const socket = httpUrl(this.#relay?.url ?? this.#options.url)
-    return new URL(route === '/ws' ? socket : `.${route}`, socket.replace(/\/+$/, ''))
+    return new URL(route === '/ws' ? socket : `.${route}`, socket)
   }
 }

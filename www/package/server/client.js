@@ -4,6 +4,7 @@ import { backoff } from '../common/backoff.js'
 import { fail, withApplied } from '../common/errors.js'
 import { toJson } from '../common/json.js'
 import { badArgument, checkNames, invalidArgument } from '../common/options.js'
+import { faultOf } from '../common/relay-http.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
 import { isUserId } from './sign.js'
 
@@ -64,9 +65,8 @@ const readAnswer = async (response) => {
 
 /** @param {any} cause */
 const unreachable = (cause) => {
-  const why = cause.cause?.message || cause.cause?.code || cause.message
-  const error = Object.assign(fail('RELAY', `the room server cannot be reached: ${why}`), { cause })
-  return { error, isTransient: true }
+  const error = fail('RELAY', `the room server cannot be reached: ${faultOf(cause)}`)
+  return { error: Object.assign(error, { cause }), isTransient: true }
 }
 
 /**

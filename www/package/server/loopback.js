@@ -2,7 +2,7 @@
 // outbound proxy, which cannot reach this machine's loopback interface and must not see the tokens.
 import http from 'node:http'
 import { Readable, pipeline } from 'node:stream'
-import BundledSocket from './relaysocket.cjs'
+import sockets from './relaysocket.cjs'
 
 /** Idle connections close after 5 s, long before the relay would close them. */
 const agent = new http.Agent({ keepAlive: true, timeout: 5_000 })
@@ -55,10 +55,10 @@ export const fetchDirectly = async (url, init = {}) => {
  * @param {any} [Socket] The app's class.
  */
 export const socketClassFor = (relay, Socket) => {
-  if (!relay) return Socket ?? globalThis.WebSocket
+  if (!relay) return Socket ?? sockets.DefaultSocket
   /** @param {string} url */
   const locate = (url) => url.replace(/:\d+/, `:${new URL(relay.url).port}`)
-  return class WebSocket extends (Socket ?? BundledSocket) {
+  return class WebSocket extends (Socket ?? sockets.DirectSocket) {
     static locate = locate
     static fetch = fetchDirectly
 

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { backoff } from '../common/backoff.js'
 import { fail } from '../common/errors.js'
-import { apiUrl, fetchApi } from '../common/relay-http.js'
+import { apiUrl, faultOf, fetchApi } from '../common/relay-http.js'
 
 /** @import { SavedRooms } from '../types/server.js' */
 /** @import { Settings } from './settings.js' */
@@ -20,7 +20,7 @@ const get = async ({ url, token, WebSocket, hookTimeout }, route) => {
   const body = await fetchApi(relay, address, token(), { signal: AbortSignal.timeout(hookTimeout) })
     .then((response) => response.json())
     .catch((cause) => {
-      const message = `saveRooms() cannot read ${address.pathname} from the relay: ${cause.message}`
+      const message = `saveRooms() cannot read ${address.pathname} from the relay: ${faultOf(cause)}`
       throw Object.assign(fail('RELAY', message), { cause })
     })
   if (body.error) throw fail(body.error.code, body.error.message)

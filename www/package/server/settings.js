@@ -5,6 +5,8 @@ import { isChange, reduceChange } from '../sync/node/node-options.js'
 import { traitsOf } from '../common/builtin.js'
 import { checkFunction, checkNames, describe, invalid, isMissing } from '../common/options.js'
 import { createSealer } from '../common/sealer.js'
+import { readRelayUrl } from './read-url.js'
+import sockets from './relaysocket.cjs'
 import { reporter, throttle } from './reporting.js'
 import { readSealKeys } from './seal-keys.js'
 import { signerFor } from './sign.js'
@@ -86,9 +88,7 @@ const check = (options, caller) => {
       throw invalid(`\`${name}\` must be a whole number of milliseconds, and is ${describe(value)}`)
     }
   }
-  const { url, rooms } = options
-  if (!/^wss?:[^#]+$/.test(url) || !URL.canParse(url))
-    throw invalid(`\`url\` must look like wss://example.org/ws, and is ${describe(url)}`)
+  const { rooms } = options
   if (typeof rooms !== 'string' || rooms === '' || rooms.slice(0, -1).includes('*')) {
     throw invalid(
       `\`rooms\` must be a room's name or a prefix followed by *, such as "doc-*", and is ${describe(rooms)}`,
@@ -104,16 +104,9 @@ const check = (options, caller) => {
 export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
   const options = expandShared(given)
   check(options, caller)
-  const {
-    rooms,
-    seed,
-    mirror,
-    onOpen,
-    onDelete,
-    onPerform,
-    onError,
-    WebSocket = globalThis.WebSocket,
-  } = options
+  const url = readRelayUrl(options.url)
+  const { rooms, seed, mirror, onOpen, onDelete, onPerform, onError } = options
+  const { WebSocket = sockets.DefaultSocket } = options
   const times = /** @type {typeof TIMES} */ (
     Object.fromEntries(
       Object.entries(TIMES).map(([name, ms]) => [
@@ -150,9 +143,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
   const report = reporter(onError)
   const [reportBug, reportEffect] = [throttle(report), throttle(report)]
   const watchdog = new Watchdog(times.methodTimeout)
-  const url = new URL(options.url)
-  url.pathname = url.pathname.replace(/\/+$/, '')
-  const streams = caller.streams ?? new Streams({ url: url.href, WebSocket, token })
+  const streams = caller.streams ?? new Streams({ url, WebSocket, token })
   return {
     ...times,
     seed,
@@ -165,7 +156,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
     WebSocket,
     report,
     reportBug,
-    url: url.href,
+    url,
     ownStreams: caller.streams ? undefined : streams,
     hello: {
       version: app.version ?? 1,
@@ -195,13 +186,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
         ...app,
         methods: verdicts.methods,
         reduce,
-        channel: {
-          name: 'websocket',
-          url: url.href,
-          room,
-          token,
-          WebSocket: streams.WebSocket,
-        },
+        channel: { name: 'websocket', url, room, token, WebSocket: streams.WebSocket },
         [Symbol.for('conflux.hooks')]: {
           ...storeHooks,
           ...changeHooks,

@@ -121,7 +121,7 @@ class Connection {
   /** @param {ConstructorParameters<typeof Streams>[0]} settings */
   constructor({ url, WebSocket, token }) {
     const address = new URL(url)
-    address.pathname = `${address.pathname.replace(/\/+$/, '')}/judges`
+    address.pathname += '/judges'
     address.searchParams.set('streams', '1')
     const hello = JSON.stringify({ token: token() })
     const socket = (this.#socket = new WebSocket(address.href))

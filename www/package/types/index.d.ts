@@ -136,7 +136,7 @@ export interface WebsocketChannel {
    * token.
    */
   token?: string | (() => string | Promise<string>)
-  /** A class to use instead of the global `WebSocket`. */
+  /** A class to use instead of the global `WebSocket`, or of the bundled `ws` in Node.js. */
   WebSocket?: new (url: string) => object
 }
 
@@ -161,7 +161,7 @@ export interface ServerChannel {
    */
   headers?:
     Record<string, string> | (() => Record<string, string> | Promise<Record<string, string>>)
-  /** A class to use instead of the global `WebSocket`. */
+  /** A class to use instead of the global `WebSocket`, or of the bundled `ws` in Node.js. */
   WebSocket?: new (url: string) => object
 }
 

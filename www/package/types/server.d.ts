@@ -141,7 +141,7 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
   sealKeys?: readonly string[] | undefined
   /** A room's name, or a prefix followed by `*`. Services with different rules must not overlap. */
   rooms: string
-  /** A class to use instead of the global `WebSocket`. */
+  /** A class to use instead of the global `WebSocket`, or of the bundled `ws` in Node.js. */
   WebSocket?: new (url: string) => unknown
   /**
    * Returns the first state of a room that has no log yet, or nothing for the reducer's initial
