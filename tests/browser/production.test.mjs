@@ -67,6 +67,8 @@ for (const api of ['document', 'reducer']) {
     const [cwd, port] = [await createApp(api), await freePort()]
     start(t, process.execPath, [VITE, '--host', '127.0.0.1', '--port', port], { cwd })
     await useApp(t, `http://127.0.0.1:${port}`, 'demo')
+    const sessions = await fetch(`http://127.0.0.1:${port}/conflux-data/sessions.sqlite`)
+    assert.equal(sessions.status, 403)
   })
 }
 

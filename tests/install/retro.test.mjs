@@ -27,9 +27,11 @@ before(async () => {
     env,
   })
   const packages = tarballs.filter((name) => !name.startsWith('create-')).flatMap(starting)
-  await npm(['install', ...packages, 'cookie-session', '@types/cookie-session'], options)
+  await npm(['install', ...packages, 'express-session', '@types/express-session'], options)
   await rm(path.join(options.cwd, 'src/todos.test.ts'))
   await cp('tests/install/retro', options.cwd, { recursive: true })
+  const store = 'src/session-store.ts'
+  await cp(path.join('www/examples/retro', store), path.join(options.cwd, store))
 })
 
 /** Records each text that these elements show, however briefly. */

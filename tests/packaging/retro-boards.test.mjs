@@ -111,7 +111,7 @@ it('a visitor logs in first, and a stranger sees nothing', async (t) => {
   await ben.waitForSelector('text=Join the board')
 
   for (const address of [ann.url(), new URL('/', ann.url()).href]) {
-    await ann.context().clearCookies({ name: /^session/ })
+    await ann.context().clearCookies({ name: 'connect.sid' })
     await ann.goto(address)
     await logIn(ann, 'Ann')
     await ann.waitForSelector('text=Private')

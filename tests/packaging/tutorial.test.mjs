@@ -235,19 +235,19 @@ it(`9. ${steps[8].title}`, async (t) => {
     cwd: project.cwd,
     env: { ...project.env, PORT, ...SECRETS },
   })
-  const address = boardAt(`http://127.0.0.1:${PORT}/`)
+  const address = boardAt(`http://127.0.0.1:${PORT}/`, 'first-in-production')
   await eventually(() => fetch(address).catch(() => false))
   const page = await logIn(await openDevice(t, address), 'Ann')
   await page.waitForSelector('text=Wrong name or password')
   await logIn(page, 'Dora', 'a long password')
-  await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
-  await startNextRound(page)
+  for (const text of CARDS) await addCard(page, 'Went well', text)
+  await page.click('text=Start voting')
   await vote(page, 1)
 
   const visitor = await openFirstView(t, address)
   await visitor.context().addCookies(await page.context().cookies())
   await visitor.reload()
-  await hasCards(visitor, 'Went well', ['Pairing', 'Demos', 'Lunch'])
+  await hasCards(visitor, 'Went well', CARDS)
   await visitor.waitForSelector('li button:disabled:text-is("Vote")')
 })
 

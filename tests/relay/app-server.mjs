@@ -95,8 +95,10 @@ export const toJs = (code) => transformSync(code, { loader: 'ts' }).code
 const LIBRARIES = [
   '@fastify',
   '@types',
+  'connect-pg-simple',
   'cookie-session',
   'express',
+  'express-session',
   'fastify',
   'pg',
   'vite',

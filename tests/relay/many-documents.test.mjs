@@ -25,12 +25,13 @@ const FILES = {
   'src/rules.ts': `import { methods } from './methods'
     import { initial } from './state'
     export const rules = { initial, methods, merge: { 'columns.*.*.text': { kind: 'text' as const } } }`,
-  'src/session.ts': `import cookieSession from 'cookie-session'
-    export const session = cookieSession({ secret: '${secret}', sameSite: 'lax' })`,
+  'src/session.ts': `import expressSession from 'express-session'
+    declare module 'express-session' { interface SessionData { user: string } }
+    export const session = expressSession({ secret: '${secret}', resave: false, saveUninitialized: false })`,
   // Like many apps, this one also parses forms.
   'src/login.ts': `import express from 'express'
     export const login = express.Router().use(express.urlencoded()).post('/login', (request, response) => {
-      request.session = { user: request.body.user }
+      request.session.user = request.body.user
       response.end()
     })`,
   'index.ts': `export { default as options, routes } from './src/server'

@@ -29,14 +29,20 @@ export const templateFiles = (share = 'devices', api = 'reducer') => {
   return Object.fromEntries([...files].filter(([name]) => /(?<!\.test)\.(ts|css|html)$/.test(name)))
 }
 
+/** The code blocks of docs/production.md, and the file that it says to copy. */
+const guideFiles = async () => ({
+  ...(await filesOf('production')),
+  'src/session-store.ts': readFileSync('www/examples/retro/src/session-store.ts', 'utf8'),
+})
+
 /** A project folder with the template, the files of docs/production.md, and then these files. */
 export const templateApp = async (files) =>
-  project({ ...templateFiles('devices', 'document'), ...(await filesOf('production')), ...files })
+  project({ ...templateFiles('devices', 'document'), ...(await guideFiles()), ...files })
 
 /** The same with `--reducer`, changed as "Your server" in docs/reducer-features.md says. */
 export const reducerApp = async (files) => {
   const template = templateFiles()
-  const { 'src/board.ts': _, ...guide } = await filesOf('production')
+  const { 'src/board.ts': _, ...guide } = await guideFiles()
   const server = guide['src/server.ts']
     .replace(
       /.*'\.\/rules'/,

@@ -44,6 +44,7 @@ const server = await createServer({
 })
 
 const app = express()
+  .set('trust proxy', 1) // behind an HTTPS proxy, the cookie is then Secure
   .use(session, server.express())
   // Replace the random user with your own login.
   .post('/login', (request, response) =>

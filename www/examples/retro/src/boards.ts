@@ -11,7 +11,7 @@ const Membership = z.object({ user: z.string().min(1), role: Role.nullable() })
 
 let server: Server
 const roomOf = (id: string) => `retro-${id}`
-const userOf = (request: Request): string => request.session?.user
+const userOf = (request: Request) => request.session.user!
 const change = (method: string, ...args: unknown[]) => server.perform('directory', method, args)
 const refusal = (status: number, message: string) => Object.assign(new Error(message), { status })
 

@@ -33,5 +33,6 @@ export default {
   history: '30d',
 } satisfies ServerConfig
 
+// Behind an HTTPS proxy, `trust proxy` gives the cookies the Secure attribute.
 export const routes = (server: Server) =>
-  express().use(session, login, boardRoutes(server), server.express())
+  express().set('trust proxy', 1).use(session, login, boardRoutes(server), server.express())

@@ -3,7 +3,7 @@ import express from 'express'
 import options, { routes } from './server'
 
 const server = await createServer(options)
-const app = express().set('trust proxy', 1).use(routes(server), express.static('dist'))
+const app = express().use(routes(server), express.static('dist'))
 app.get(['/boards{/:id}', '/join{/:id}'], (_request, response) =>
   response.sendFile('index.html', { root: 'dist' }),
 )

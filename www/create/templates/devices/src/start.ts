@@ -7,9 +7,7 @@ const port = Number(process.env.PORT || 3000)
 const host = process.env.HOST || '127.0.0.1'
 
 const server = await createServer({ data: 'conflux-data', ...options })
-const app = express()
-app.set('trust proxy', 1) // behind an HTTPS proxy, a session cookie then gets the Secure attribute
-const http = app.use(routes(server), express.static('dist')).listen(port, host)
+const http = express().use(routes(server), express.static('dist')).listen(port, host)
 server.attach(http.on('listening', () => console.log(`Open http://${host}:${port}/`)))
 // Closing saves each room's state, so that the next release need not replay its actions.
 for (const signal of ['SIGTERM', 'SIGINT'])

@@ -16,7 +16,7 @@ export default { rooms: '__NAME__', methods, reduce, authorize }
 
 // Your own HTTP routes, in development and in production.
 export function routes(server: Server) {
-  const app = express()
+  const app = express().set('trust proxy', 1) // behind an HTTPS proxy, cookies can then be Secure
   // Add your login's middleware here, so that `authorize` sees its result.
   app.use(server.express())
   return app
