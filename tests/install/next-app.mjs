@@ -6,7 +6,7 @@ import * as Y from 'yjs'
 import { hasCachedCopy } from '../browser/cached-copy.mjs'
 import { openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
-import { eventually, join, run, secret, start } from '../relay/support.mjs'
+import { eventually, folderWith, join, run, secret, start } from '../relay/support.mjs'
 import { shot } from '../site/host.mjs'
 import { admitsNobody, npm } from './project.mjs'
 
@@ -152,7 +152,7 @@ export const usesNextTemplate = async (t, browser, project, api = 'document') =>
   })
 
   await t.test('in development', async (t) => {
-    const dev = startNpm(t, ['run', 'dev'], options)
+    const dev = startNpm(t, ['run', 'dev'], { cwd, env: { ...env, XDG_STATE_HOME: folderWith() } })
     await dev.logged(/Ready in/)
     const { ann, bob } = await editTogether(t, browser, site)
     if (api === 'document') await typeTogether(ann, bob)
@@ -169,6 +169,7 @@ export const usesNextTemplate = async (t, browser, project, api = 'document') =>
     await shot(ann, 'next-refusal')
     await hasTitle(ann, 'Plans')
     assert.doesNotMatch(dev.log, /full reload|Module not found|conflux in /)
+    assert.ok(!readdirSync(cwd).includes('conflux-data'), "that folder is production's")
   })
 
   await t.test('in production', async (t) => {
@@ -201,7 +202,13 @@ export const usesNextTemplate = async (t, browser, project, api = 'document') =>
     const relay = env.CONFLUX_RELAY ?? 'node_modules/.bin/conflux-relay'
     assert.match(await run(relay, ['room', 'log', users.room], options), /\tAnn\t.*publish/i)
     await survivesBadText(t, users, CONFLUX_PORT, api)
+    const [{ name, value }] = await users.ann.context().cookies()
+    const copy = { method: 'POST', headers: { cookie: `${name}=${value}` } }
+    const statusOfCopy = async () =>
+      (await fetch(`${site}/api/token?room=${users.room}`, copy)).status
+    assert.equal(await statusOfCopy(), 200)
     await users.ann.click('text=Log out')
     await users.ann.waitForSelector('text=Log in')
+    assert.equal(await statusOfCopy(), 401)
   })
 }

@@ -3,19 +3,16 @@ import { redirect } from 'next/navigation'
 import { MAX_PUBLISHED, addDocument, claimPublication } from '@/lib/db'
 import { NO_LOGIN, hasLogin } from '@/lib/login'
 import { rooms } from '@/lib/rooms'
-import { getSession } from '@/lib/session'
+import { getSession, replaceSession } from '@/lib/session'
 
 // Each login is a new user, so nobody can log in as somebody else.
 export async function logIn(form: FormData) {
   if (!hasLogin) throw new Error(NO_LOGIN)
-  const session = await getSession()
-  session.user = { sub: crypto.randomUUID(), name: String(form.get('name')).slice(0, 40) }
-  await session.save()
+  await replaceSession({ sub: crypto.randomUUID(), name: String(form.get('name')).slice(0, 40) })
 }
 
 export async function logOut() {
-  const session = await getSession()
-  session.destroy()
+  await replaceSession()
 }
 
 export async function createDocument(form: FormData) {

@@ -13,10 +13,27 @@ async function query(sql: string, ...args: InValue[]) {
     const opened = createClient({ url, timeout: 5000 })
     await opened.execute(`CREATE TABLE IF NOT EXISTS documents (
       id TEXT PRIMARY KEY, owner TEXT, title TEXT, log_index INTEGER DEFAULT 0, published INTEGER DEFAULT 0)`)
+    await opened.execute(`CREATE TABLE IF NOT EXISTS sessions (
+      id TEXT PRIMARY KEY, sub TEXT, name TEXT, expires INTEGER)`)
     client = opened
   }
   return (await client.execute({ sql, args })).rows
 }
+
+export async function addSession({ sub, name }: User, expires: number) {
+  const id = crypto.randomUUID()
+  await query('INSERT INTO sessions VALUES (?, ?, ?, ?)', id, sub, name, expires)
+  return id
+}
+
+export async function userOf(session: string): Promise<User | undefined> {
+  const sql = 'SELECT sub, name FROM sessions WHERE id = ? AND expires > ?'
+  const row = (await query(sql, session, Date.now())).at(0)
+  return row && { sub: String(row.sub), name: String(row.name) }
+}
+
+export const deleteSession = (id: string) =>
+  query('DELETE FROM sessions WHERE id = ? OR expires <= ?', id, Date.now())
 
 export async function addDocument(user: User, title: string) {
   const id = crypto.randomUUID()

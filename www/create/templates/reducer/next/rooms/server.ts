@@ -4,7 +4,6 @@ import { type Doc, empty, methods, reduce } from './document'
 
 export default {
   key: process.env.CONFLUX_KEY,
-  data: 'conflux-data',
   allowBackend: true, // for lib/rooms.ts
   history: '30d',
   methods,
