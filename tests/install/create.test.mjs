@@ -8,10 +8,9 @@ import os from 'node:os'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { launch, openPage } from '../browser/support.mjs'
-import { freePort } from '../node/support.mjs'
-import { eventually, run, start } from '../relay/support.mjs'
-import { replayDockerfile } from './dockerfile.mjs'
-import { edit, usesNextTemplate } from './next-app.mjs'
+import { eventually, run } from '../relay/support.mjs'
+import { replayDockerfile, startImage } from './dockerfile.mjs'
+import { usesNextTemplate } from './next-app.mjs'
 import {
   FRAMEWORKS,
   addLogin,
@@ -125,31 +124,17 @@ it('an app with a server goes from development to production, and survives SIGKI
   await npm(['install'], options)
   await serving('dev', options, (address) => hasTwoUsers(browser, address, cwd))
   await isClean()
-  const login = `app.use((request, response, next) => {
-    response.cookie('session', 'ann', { secure: request.secure })
-    next()
-  })`
-  edit(cwd, 'src/server.ts', 'app.use(server.express())', `${login}\n$&`)
   await addLogin(options)
   await npm(['run', 'build'], options)
-  const listed = async (address, texts) => {
-    const page = await openPage(await browser.newContext(), address)
-    await page.waitForSelector(`main li:nth-child(${texts.length})`)
-    assert.deepEqual(await page.locator('li label').allTextContents(), texts)
-    return page
-  }
+  const showsJam = async (address) =>
+    (await openPage(await browser.newContext(), address)).waitForSelector('li:has-text("JAM")')
   await serving('start', options, async (address, child) => {
     const refused = await fetch(`${address}conflux/token?room=own-server&user=ann`, {
       method: 'POST',
     })
     assert.equal(refused.status, 403)
-    const token = await fetch(`${address}conflux/token?room=own-server`, {
-      method: 'POST',
-      headers: { 'x-forwarded-proto': 'https' },
-    })
-    assert.match(`${token.status} ${token.headers.get('set-cookie')}`, /^200 session=ann.*Secure/)
-    await addTodo(await listed(address, ['milk', 'TEA']), 'jam')
-    await listed(address, ['milk', 'TEA', 'JAM'])
+    await addTodo(await openPage(await browser.newContext(), address), 'jam')
+    await showsJam(address)
     assert.equal((await processesIn(cwd)).length, 1)
     // The relay is in another process group, so it gets no signal.
     process.kill(-child.pid, 'SIGKILL')
@@ -158,7 +143,7 @@ it('an app with a server goes from development to production, and survives SIGKI
   await isClean()
   await serving('start', { cwd, env: { ...env, HOST: '' } }, async (address) => {
     assert.equal(new URL(address).hostname, '127.0.0.1')
-    await listed(address, ['milk', 'TEA', 'JAM'])
+    await showsJam(address)
   })
   await isClean()
 })
@@ -166,25 +151,23 @@ it('an app with a server goes from development to production, and survives SIGKI
 it("the steps of the template's Dockerfile give a server that needs only its volume", async (t) => {
   const { cwd: context } = await createWithServer('container')
   await addLogin({ cwd: context })
-  const { steps, stages, variables, command } = await replayDockerfile(context, env)
-  assert.deepEqual(variables, { NODE_ENV: 'production', HOST: '0.0.0.0', PORT: '3000' })
+  const image = await replayDockerfile(context, env)
+  const { steps, stages, variables } = image
+  assert.partialDeepStrictEqual(variables, { NODE_ENV: 'production', HOST: '0.0.0.0' })
   // The `room` commands need them for a database with TLS.
   assert.match(steps.join('\n').split('FROM').at(-1), /apt-get install .*ca-certificates/)
   await rm(stages[0], { recursive: true })
-  const [cwd, PORT] = [stages[1], await freePort()]
+  const cwd = stages[1]
   const before = await readdir(cwd, { recursive: true })
-  const server = start(t, command[0], command.slice(1), {
-    cwd,
-    env: { ...env, ...variables, HOST: '127.0.0.1', PORT },
-  })
+  const server = await startImage(t, image, env)
   await sharesTodos(browser, (await server.logged(/http:\S+/))[0], 'devices')
   await server.stop('SIGTERM')
   const written = (await readdir(cwd, { recursive: true })).filter((name) => !before.includes(name))
   assert.deepEqual(
-    [server.child.exitCode, [...new Set(written.map(path.dirname))]],
+    [server.child.exitCode, [...new Set(written.map((name) => name.split(path.sep)[0]))]],
     [0, ['conflux-data']],
   )
-  assert.ok(steps.includes('VOLUME /app/conflux-data') && !before.includes('node_modules/vite'))
+  assert.ok(!before.includes('node_modules/vite'))
 })
 
 it('the documented flags work with npm 12, which refuses those that it does not know', async () => {

@@ -3,15 +3,15 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, readFileSync, readdirSync, rmSync } from 'node:fs'
+import { cpSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs'
 import http from 'node:http'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { launch } from '../browser/support.mjs'
-import { replayDockerfile } from '../install/dockerfile.mjs'
+import { canChangeUser, replayDockerfile, startImage } from '../install/dockerfile.mjs'
 import { addLogin, serving, sharesTodos } from '../install/project.mjs'
-import { freePort, packageDir } from '../node/support.mjs'
-import { folderWith, run, start } from '../relay/support.mjs'
+import { packageDir } from '../node/support.mjs'
+import { folderWith, run } from '../relay/support.mjs'
 
 // Has every package but Conflux's, also once those are published.
 const upstream = execFileSync('npm', ['config', 'get', 'registry'], { encoding: 'utf8' }).trim()
@@ -96,27 +96,28 @@ it('a project gets only the packages that it needs', async () => {
 })
 
 /** Builds a project's image with an empty npm cache, and starts its server. */
-const startImage = async (t, context) => {
+const buildAndStart = async (t, context) => {
   const image = await replayDockerfile(context, { ...env, npm_config_cache: folderWith() })
   for (const folder of [context, image.stages[0]]) rmSync(folder, { recursive: true })
-  const [program, ...args] = image.command
-  return start(t, program, args, {
-    cwd: image.stages.at(-1),
-    env: { ...env, ...image.variables, HOST: '127.0.0.1', PORT: await freePort() },
-  })
+  return Object.assign(await startImage(t, image, env), image)
 }
 
-it("the Dockerfile's steps give a server", async (t) => {
+it("the Dockerfile's steps give a server that writes to root's volume, but is not root", async (t) => {
   const { cwd } = await create('devices')
   await addLogin({ cwd })
-  const server = await startImage(t, cwd)
+  const server = await buildAndStart(t, cwd)
   await sharesTodos(browser, (await server.logged(/http:\S+/))[0], 'devices')
   await server.stop('SIGTERM')
+  assert.equal(server.child.exitCode, 0)
+  const stat = (name) => statSync(path.join(server.stages.at(-1), 'conflux-data', name))
+  assert.equal(stat('.').mode & 0o777, 0o700)
+  if (canChangeUser) assert.ok(stat('relay.key').uid > 0 && stat('rooms.sqlite').gid > 0)
+  assert.doesNotMatch(server.steps.join('\n'), /^VOLUME/m, 'Railway refuses it')
 })
 
 it('with a relay for another platform they pass too, and the server says what to do', async (t) => {
   const { cwd } = await create('devices', { tarball: await packGenerator('freebsd') })
   assert.match(readFileSync(path.join(cwd, 'README.md'), 'utf8'), /runs only on the operating/)
-  const server = await startImage(t, cwd)
+  const server = await buildAndStart(t, cwd)
   await server.logged(/This copy was built for freebsd-\w+\. Run `cargo xtask build --relay`/)
 })

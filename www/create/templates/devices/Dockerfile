@@ -12,9 +12,7 @@ COPY --from=build /app/package.json ./
 COPY --from=build /app/node_modules node_modules
 COPY --from=build /app/dist dist
 COPY --from=build /app/dist-server dist-server
-RUN install --directory --owner node --mode 700 conflux-data
-USER node
-ENV NODE_ENV=production HOST=0.0.0.0 PORT=3000
-VOLUME /app/conflux-data
+ENV NODE_ENV=production HOME=/home/node HOST=0.0.0.0 PORT=3000
 EXPOSE 3000
-CMD ["node", "dist-server/start.js"]
+# Some hosts mount a volume that only root can write. So root hands it to the user `node`, who then runs the server.
+CMD ["sh", "-c", "install -d -m 700 conflux-data && chown -R node: conflux-data && exec setpriv --reuid node --regid node --init-groups node dist-server/start.js"]
