@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { mkdirSync, symlinkSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { promisify, stripVTControlCharacters } from 'node:util'
@@ -17,6 +18,13 @@ export const npm = (args, options) =>
   promisify(execFile)('npm', args, options).catch(({ message, stdout }) =>
     assert.fail(message + stdout),
   )
+
+/** In tests/packaging, `typescript` is version 6. This gives a project version 7 by that name. */
+export const linkTypeScript = (cwd) => {
+  const installed = path.join(process.env.CONFLUX_PACKAGING, 'node_modules/@typescript/native')
+  mkdirSync(path.join(cwd, 'node_modules'), { recursive: true })
+  symlinkSync(installed, path.join(cwd, 'node_modules/typescript'))
+}
 
 /**
  * Starts a script that serves the app, and calls `use` with its address. Ends it as Ctrl-C does.

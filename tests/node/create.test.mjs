@@ -4,6 +4,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import {
   existsSync,
+  globSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -95,6 +96,16 @@ it('accepts --document as the name of the default, and both flags for Next.js', 
   assert.ok(existsSync(at('app/src/board.ts')))
   for (const api of ['document', 'reducer'])
     assert.equal(create(api, `--${api}`, '--framework', 'next').stderr, '')
+})
+
+it('projects and examples declare the version of Node.js that hosts must run', (t) => {
+  const { at, create } = sandbox(t)
+  create('vite', ...FLAGS)
+  create('next', '--framework', 'next')
+  const examples = globSync('www/examples/*/package.json')
+  const enginesOf = (file) => JSON.parse(readFileSync(file, 'utf8')).engines
+  for (const file of [at('vite/package.json'), at('next/package.json'), ...examples])
+    assert.deepEqual(enginesOf(file), enginesOf('package.json'), file)
 })
 
 it('finds --reducer in the environment, where npm puts it when the separator is missing', (t) => {

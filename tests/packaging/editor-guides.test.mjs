@@ -117,7 +117,7 @@ it("the provider has the type of Lexical's, apart from its awareness", async () 
     import type { ConfluxProvider } from 'conflux-wasm/yjs'
     export const accept = (provider: ConfluxProvider): Omit<Provider, 'awareness'> => provider`,
   )
-  const tsc = path.join(folder, 'node_modules/typescript/bin/tsc')
+  const tsc = path.join(folder, 'node_modules/.bin/tsc')
   const options = '--noEmit --strict --skipLibCheck --module nodenext --types react'.split(' ')
   await run(tsc, [...options, 'types.ts'], { cwd: apps }).catch(({ stdout }) => assert.fail(stdout))
 })

@@ -6,7 +6,7 @@ import path from 'node:path'
 import { after, it } from 'node:test'
 import { launch, openPage } from '../browser/support.mjs'
 import { edit, startNpm, usesNextTemplate } from '../install/next-app.mjs'
-import { npm } from '../install/project.mjs'
+import { linkTypeScript, npm } from '../install/project.mjs'
 import { freePort } from '../node/support.mjs'
 import { block, listening } from '../relay/app-server.mjs'
 import { run, secret } from '../relay/support.mjs'
@@ -205,6 +205,7 @@ for (const api of ['document', 'reducer']) {
     const flags = ['--framework', 'next', ...(api === 'reducer' ? ['--reducer'] : [])]
     await run(process.execPath, ['www/create/index.js', cwd, ...flags])
     linkCommand(cwd)
+    linkTypeScript(cwd)
     await usesNextTemplate(t, browser, { cwd }, api)
   })
 }

@@ -42,8 +42,8 @@ it('a generated client compiles and runs', async (t) => {
     '--types',
     'react',
   ]
-  await run(path.join(tools, 'typescript/bin/tsc'), [...options, 'client.ts'], { cwd }).catch(
-    ({ stdout }) => assert.fail(stdout),
+  await run(path.join(tools, '.bin/tsc'), [...options, 'client.ts'], { cwd }).catch(({ stdout }) =>
+    assert.fail(stdout),
   )
   const server = await secured(t)
   await judge(t, server, 'team/doc 1')

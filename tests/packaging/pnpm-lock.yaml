@@ -16,10 +16,10 @@ importers:
         version: 0.58.0(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@types/hast@3.0.5)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
       '@blocknote/mantine':
         specifier: ^0.58.0
-        version: 0.58.0(@floating-ui/dom@1.8.1)(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@mantine/core@9.9.4(@mantine/hooks@9.9.4(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@mantine/hooks@9.9.4(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@types/hast@3.0.5)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
+        version: 0.58.0(@floating-ui/dom@1.8.1)(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@mantine/core@9.9.4(@mantine/hooks@9.9.4(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@mantine/hooks@9.9.4(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@types/hast@3.0.5)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(@typescript/typescript6@6.0.2)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
       '@blocknote/react':
         specifier: ^0.58.0
-        version: 0.58.0(@floating-ui/dom@1.8.1)(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@types/hast@3.0.5)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
+        version: 0.58.0(@floating-ui/dom@1.8.1)(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@types/hast@3.0.5)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(@typescript/typescript6@6.0.2)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
       '@codemirror/commands':
         specifier: ^6.11.2
         version: 6.11.2
@@ -34,16 +34,16 @@ importers:
         version: 6.45.0
       '@excalidraw/excalidraw':
         specifier: ^0.18.1
-        version: 0.18.1(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(immer@11.2.26)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
+        version: 0.18.1(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(immer@11.2.28)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
       '@hello-pangea/dnd':
         specifier: ^18.0.1
         version: 18.0.1(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
       '@lexical/react':
         specifier: ^0.54.0
-        version: 0.54.0(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3)(yjs@13.6.33)
+        version: 0.54.0(@typescript/typescript6@6.0.2)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(yjs@13.6.33)
       '@lexical/yjs':
         specifier: ^0.54.0
-        version: 0.54.0(typescript@6.0.3)(yjs@13.6.33)
+        version: 0.54.0(@typescript/typescript6@6.0.2)(yjs@13.6.33)
       '@libsql/client':
         specifier: ^0.18.0
         version: 0.18.0
@@ -60,14 +60,17 @@ importers:
         specifier: ^16.1.0
         version: 16.1.0(rollup@5.2.1)
       '@solidjs/vite-plugin':
-        specifier: ^3.1.0
-        version: 3.1.0(@babel/core@7.29.21(supports-color@10.2.2))(@solidjs/web@2.0.7(solid-js@2.0.7))(solid-js@2.0.7)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
+        specifier: ^3.1.1
+        version: 3.1.1(@babel/core@7.29.21(supports-color@10.2.2))(@solidjs/web@2.0.7(solid-js@2.0.8))(solid-js@2.0.8)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
       '@solidjs/web':
         specifier: ^2.0.7
-        version: 2.0.7(solid-js@2.0.7)
+        version: 2.0.7(solid-js@2.0.8)
+      '@sveltejs/ts-content-mapper':
+        specifier: ^0.2.2
+        version: 0.2.2(@typescript/typescript6@6.0.2)(svelte@5.67.0)
       '@sveltejs/vite-plugin-svelte':
         specifier: ^7.5.0
-        version: 7.5.0(svelte@5.66.0)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
+        version: 7.5.0(svelte@5.67.0)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
       '@testing-library/dom':
         specifier: ^10.4.2
         version: 10.4.2
@@ -76,7 +79,7 @@ importers:
         version: 16.3.3(@testing-library/dom@10.4.2)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
       '@testing-library/svelte':
         specifier: ^5.4.2
-        version: 5.4.2(svelte@5.66.0)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))(vitest@5.1.2(@types/node@26.6.13)(happy-dom@21.1.2)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)))
+        version: 5.4.2(svelte@5.67.0)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))(vitest@5.1.2(@types/node@26.6.13)(happy-dom@21.1.4)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)))
       '@tiptap/core':
         specifier: ^3.35.4
         version: 3.35.4(@tiptap/pm@3.35.4)
@@ -113,18 +116,21 @@ importers:
       '@types/react-dom':
         specifier: ^19.3.0
         version: 19.3.0(@types/react@19.3.5)
+      '@typescript/native':
+        specifier: npm:typescript@^7.1.2
+        version: typescript@7.1.2
       '@vitejs/plugin-react':
         specifier: ^6.4.0
         version: 6.4.0(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
       '@vitejs/plugin-vue':
         specifier: ^6.1.2
-        version: 6.1.2(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))(vue@3.5.49(typescript@6.0.3))
+        version: 6.1.2(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))(vue@3.5.49(@typescript/typescript6@6.0.2))
       '@xyflow/react':
         specifier: ^13.1.0
-        version: 13.1.0(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(immer@11.2.26)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(use-sync-external-store@1.7.0(react@19.3.1))
+        version: 13.1.0(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(immer@11.2.28)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(use-sync-external-store@1.7.0(react@19.3.1))
       better-auth:
-        specifier: ^1.7.32
-        version: 1.7.32(@types/react@19.3.5)(next@16.5.3(@babel/core@7.29.21(supports-color@10.2.2))(@types/node@26.6.13)(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(solid-js@2.0.7)(svelte@5.66.0)(vitest@5.1.2(@types/node@26.6.13)(happy-dom@21.1.2)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)))(vue@3.5.49(typescript@6.0.3))
+        specifier: ^1.7.33
+        version: 1.7.33(@types/react@19.3.5)(next@16.5.3(@babel/core@7.29.21(supports-color@10.2.2))(@types/node@26.6.13)(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(solid-js@2.0.8)(svelte@5.67.0)(vitest@5.1.2(@types/node@26.6.13)(happy-dom@21.1.4)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)))(vue@3.5.49(@typescript/typescript6@6.0.2))
       bun:
         specifier: ^1.5.0
         version: 1.5.0
@@ -144,8 +150,8 @@ importers:
         specifier: ^8.5.1
         version: 8.5.1
       express-oauth2-jwt-bearer:
-        specifier: ^1.10.0
-        version: 1.10.0
+        specifier: ^1.11.0
+        version: 1.11.0
       express-openid-connect:
         specifier: ^3.4.1
         version: 3.4.1(express@5.3.0(supports-color@10.2.2))(supports-color@10.2.2)
@@ -153,11 +159,11 @@ importers:
         specifier: ^1.19.0
         version: 1.19.0(supports-color@10.2.2)
       happy-dom:
-        specifier: ^21.1.2
-        version: 21.1.2
+        specifier: ^21.1.4
+        version: 21.1.4
       iron-session:
-        specifier: ^9.1.0
-        version: 9.1.0
+        specifier: ^9.1.1
+        version: 9.1.1
       jest:
         specifier: ^30.5.2
         version: 30.5.2(@types/node@26.6.13)(supports-color@10.2.2)
@@ -169,7 +175,7 @@ importers:
         version: 31.3.0(@noble/hashes@2.5.1)
       lexical:
         specifier: ^0.54.0
-        version: 0.54.0(typescript@6.0.3)
+        version: 0.54.0(@typescript/typescript6@6.0.2)
       monaco-editor:
         specifier: ^0.58.0
         version: 0.58.0
@@ -181,10 +187,10 @@ importers:
         version: 0.17.0
       openapi-typescript:
         specifier: ^7.13.0
-        version: 7.13.0(typescript@6.0.3)
+        version: 7.13.0(@typescript/typescript6@6.0.2)
       pm2:
-        specifier: ^7.1.4
-        version: 7.1.4(supports-color@10.2.2)
+        specifier: ^7.1.5
+        version: 7.1.5(supports-color@10.2.2)
       publint:
         specifier: ^0.3.25
         version: 0.3.25
@@ -216,17 +222,17 @@ importers:
         specifier: ^5.2.1
         version: 5.2.1
       solid-js:
-        specifier: ^2.0.7
-        version: 2.0.7
+        specifier: ^2.0.8
+        version: 2.0.8
       svelte:
-        specifier: ^5.66.0
-        version: 5.66.0
+        specifier: ^5.67.0
+        version: 5.67.0
       svelte-check:
         specifier: ^4.8.2
-        version: 4.8.2(picomatch@4.0.7)(svelte@5.66.0)(typescript@6.0.3)
+        version: 4.8.2(@typescript/typescript6@6.0.2)(picomatch@4.0.7)(svelte@5.67.0)
       typescript:
-        specifier: ^6.0.3
-        version: 6.0.3
+        specifier: npm:@typescript/typescript6@^6.0.2
+        version: '@typescript/typescript6@6.0.2'
       vite:
         specifier: ^8.4.6
         version: 8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)
@@ -235,13 +241,13 @@ importers:
         version: 2.0.0(supports-color@10.2.2)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))(workbox-build@7.4.1(@types/babel__core@7.20.5)(supports-color@10.2.2))(workbox-window@7.4.1)
       vitest:
         specifier: ^5.1.2
-        version: 5.1.2(@types/node@26.6.13)(happy-dom@21.1.2)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
+        version: 5.1.2(@types/node@26.6.13)(happy-dom@21.1.4)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
       vue:
         specifier: ^3.5.49
-        version: 3.5.49(typescript@6.0.3)
+        version: 3.5.49(@typescript/typescript6@6.0.2)
       vue-tsc:
-        specifier: ^3.4.6
-        version: 3.4.6(typescript@6.0.3)
+        specifier: ^3.4.7
+        version: 3.4.7(@typescript/typescript6@6.0.2)
       webpack:
         specifier: ^5.114.6
         version: 5.114.6(esbuild@0.28.2)(lightningcss@1.33.0)(postcss@8.5.36)(sharp@0.35.6(@types/node@26.6.13))
@@ -273,11 +279,11 @@ importers:
         specifier: ^13.6.33
         version: 13.6.33
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
       zustand:
         specifier: ^5.1.2
-        version: 5.1.2(@types/react@19.3.5)(immer@11.2.26)(react@19.3.1)(use-sync-external-store@1.7.0(react@19.3.1))
+        version: 5.1.2(@types/react@19.3.5)(immer@11.2.28)(react@19.3.1)(use-sync-external-store@1.7.0(react@19.3.1))
 
 packages:
 
@@ -898,13 +904,13 @@ packages:
   '@bcoe/v8-coverage@0.2.3':
     resolution: {integrity: sha512-0hYQ8SB4Db5zvZB4axdMHGwEaQjkZzFjQiN9LVYvIFB2nSUHW9tYpxWriPrWDASIxiaXax83REcLxuSdnGPZtw==}
 
-  '@better-auth/core@1.7.32':
-    resolution: {integrity: sha512-1aEr9VCeYOO1ol1ckz+PKGgCaF5sNiKqfoiEKJ0eXKuYFTQOo+J06v9vxyL0FwG/eR3enSnbtxJyY5ptH+YiCw==}
+  '@better-auth/core@1.7.33':
+    resolution: {integrity: sha512-3ODp3RoWgKdcx6ktXKIOerJnaCVi5vyVDHZR6a1wS5Tpzs/Jr0UbypWMuP6u8hwWSSHP7d98n+yzLr7s8B3TTQ==}
     peerDependencies:
       '@better-auth/utils': ^0.4.2 || ^0.5.0
       '@better-fetch/fetch': 1.3.3
       '@opentelemetry/api': ^1.9.0
-      better-call: ~1.4.5
+      better-call: ~1.4.10
       jose: ^6.1.0
       kysely: ^0.28.5 || ^0.29.0
       nanostores: ^1.0.1
@@ -912,46 +918,46 @@ packages:
       '@opentelemetry/api':
         optional: true
 
-  '@better-auth/drizzle-adapter@1.7.32':
-    resolution: {integrity: sha512-BhZw9Vhxgup3wkpVuRa0QU/3L+HzcukNw01dvIfg5rThd2WgcEEtNnwIPYet+6F+quAQSLg1d9NcnzpEtfOmwg==}
+  '@better-auth/drizzle-adapter@1.7.33':
+    resolution: {integrity: sha512-3eCK2xmSKPC0iARbowrIbcY0TJe6besW1+Fm4qQ6G1gr9JUuJwEcvNY0toLYDEuQ4OxbAwU2PJNL4Nf+JKY6KA==}
     peerDependencies:
-      '@better-auth/core': ^1.7.32
+      '@better-auth/core': ^1.7.33
       '@better-auth/utils': ^0.4.2 || ^0.5.0
       drizzle-orm: ^0.45.2 || >=1.0.0-rc.1 <2.0.0
     peerDependenciesMeta:
       drizzle-orm:
         optional: true
 
-  '@better-auth/kysely-adapter@1.7.32':
-    resolution: {integrity: sha512-TJSFIn8XjJMEGHjkt5/N3J5O0ecvPZgc7u/5tWUe24ocRVEke/6Bcb5l+2XHczNhmaNo+XXIrNMMA6uEfvz7yA==}
+  '@better-auth/kysely-adapter@1.7.33':
+    resolution: {integrity: sha512-KbLgpdmOxyduQ9zLIEMn/4FCE9zxKCb0UWHs5sYRZCcE8TYsgCzhbV/5ELstgG33pUsGJ2C4xcP7u6Yotkixxg==}
     peerDependencies:
-      '@better-auth/core': ^1.7.32
+      '@better-auth/core': ^1.7.33
       '@better-auth/utils': ^0.4.2 || ^0.5.0
       kysely: ^0.28.17 || ^0.29.0
     peerDependenciesMeta:
       kysely:
         optional: true
 
-  '@better-auth/memory-adapter@1.7.32':
-    resolution: {integrity: sha512-pYJ7r5xkwH27cukjw+k7QXha4P4c/kJyQF/3v6xqrl/0tjtZBHFrLY1XuY+vxdVJVozt3tPeSpn1aytbB9pang==}
+  '@better-auth/memory-adapter@1.7.33':
+    resolution: {integrity: sha512-dBwXe1K6egym2fiZgbttXxdeLZ0kZr/1Dt9f15/lzheWgqjhkUe8QpAzNdns0v4gIYpAilTqil5GKc8SuGJNeA==}
     peerDependencies:
-      '@better-auth/core': ^1.7.32
+      '@better-auth/core': ^1.7.33
       '@better-auth/utils': ^0.4.2 || ^0.5.0
 
-  '@better-auth/mongo-adapter@1.7.32':
-    resolution: {integrity: sha512-eBPNJbN/ymgYJLixUKy28C79FohWMdtxhDuGsOswZ+2Y/FI9SyI49oEN1HHjnLWzebr83j6gKgoJhw4olaR+rQ==}
+  '@better-auth/mongo-adapter@1.7.33':
+    resolution: {integrity: sha512-QED2f5oNFFDO1bvNUl6pu/j1TjW/iB0f5koR/okg+zglnwIsbDxHUyLBJIGu7M0QvWNfM0QrnzLhg1HCGtf2rg==}
     peerDependencies:
-      '@better-auth/core': ^1.7.32
+      '@better-auth/core': ^1.7.33
       '@better-auth/utils': ^0.4.2 || ^0.5.0
       mongodb: ^6.0.0 || ^7.0.0
     peerDependenciesMeta:
       mongodb:
         optional: true
 
-  '@better-auth/prisma-adapter@1.7.32':
-    resolution: {integrity: sha512-aG64RlRJ+kkfeRcYq7MGbf7k6bSrdcfMx9U0bWeoDHPygHdDKdgflyp/7OavjN+N4dcVwoi26QVQl4ENPKDQSw==}
+  '@better-auth/prisma-adapter@1.7.33':
+    resolution: {integrity: sha512-NrxTbzhx2AkhbmPW0kQ3tn36XJExwSWh5zQHXNBrqcHdMX58L4fgAnVE6mv4nlI+6tI5Ne3UKIuveQy4Cd1WyA==}
     peerDependencies:
-      '@better-auth/core': ^1.7.32
+      '@better-auth/core': ^1.7.33
       '@better-auth/utils': ^0.4.2 || ^0.5.0
       '@prisma/client': ^5.0.0 || ^6.0.0 || ^7.0.0
       prisma: ^5.0.0 || ^6.0.0 || ^7.0.0
@@ -961,10 +967,10 @@ packages:
       prisma:
         optional: true
 
-  '@better-auth/telemetry@1.7.32':
-    resolution: {integrity: sha512-CfoKEPAZ++WlSfYhpzYbJEA6XK7P7amaMktMXLF3w6mnFotYiCC/Muy+VclBm0zg48dRmZKe9D0z4XBsab3fxA==}
+  '@better-auth/telemetry@1.7.33':
+    resolution: {integrity: sha512-Q+EwPCBka6VaR43fz0NrdOSeAWlqmIuiFDAQZZCUSQv6LQcfYKEAeIIDbjcW/r0uyt6L1+8SvFLDaa1G3v8+dg==}
     peerDependencies:
-      '@better-auth/core': ^1.7.32
+      '@better-auth/core': ^1.7.33
       '@better-auth/utils': ^0.4.2 || ^0.5.0
       '@better-fetch/fetch': 1.3.3
 
@@ -1952,12 +1958,12 @@ packages:
   '@mermaid-js/parser@1.2.1':
     resolution: {integrity: sha512-n12NohV3mrUyUL2o93IgG/ifeW9FTyeJn3zDxkhwa8MJ9Fxg3HQMlA3RiGmD/3UnJvheztkjjQAjA2T4LmUcpw==}
 
-  '@napi-rs/wasm-runtime@1.3.1':
-    resolution: {integrity: sha512-HwDMQm8QfcE7bkg1ufyYB6N+cQ6weleHcU7WDwqviUmO5NLdxQCVd+TSXuLuor5moiGiH74mYsJUNhyI21wjzQ==}
+  '@napi-rs/wasm-runtime@1.3.2':
+    resolution: {integrity: sha512-1Xr19sOzn/K4gAbLKT+1NjOLb1hnOhGeqaiSXSWpxSKNcFIoL6YegRyQE4sfkOirpbgWj6HgQJaOVmWSGJ37EQ==}
     engines: {node: ^20.19.0 || ^22.13.0 || >=23.5.0}
     peerDependencies:
-      '@emnapi/core': ^1.7.1 || 2.0.0-beta.2 || 2.0.0-beta.3 || 2.0.0-beta.4 || 2.0.0-beta.5 || 2.0.0-beta.6 || 2.0.0-rc.1
-      '@emnapi/runtime': ^1.7.1 || 2.0.0-beta.2 || 2.0.0-beta.3 || 2.0.0-beta.4 || 2.0.0-beta.5 || 2.0.0-beta.6 || 2.0.0-rc.1
+      '@emnapi/core': ^1.7.1 || 2.0.0-beta.2 || 2.0.0-beta.3 || 2.0.0-beta.4 || 2.0.0-beta.5 || 2.0.0-beta.6 || 2.0.0-rc.1 || 2.0.0-rc.2
+      '@emnapi/runtime': ^1.7.1 || 2.0.0-beta.2 || 2.0.0-beta.3 || 2.0.0-beta.4 || 2.0.0-beta.5 || 2.0.0-beta.6 || 2.0.0-rc.1 || 2.0.0-rc.2
 
   '@neon-rs/load@0.0.4':
     resolution: {integrity: sha512-kTPhdZyTQxB+2wpiRcFWrDcejc4JI6tkPuS7UZCG4l6Zvc5kU/gGQ/ozvHTh1XR5tS+UlfAfGuPajjzQjCiHCw==}
@@ -3098,19 +3104,19 @@ packages:
   '@solidjs/compiler@2.0.6':
     resolution: {integrity: sha512-eGPltm+lS7jUMXe+AQuEEdhLO+Rsns3lg248Mnt1USvk8yac4HpOeHkya6fcweLswZN6SVZ/H00QxmRnMLtA/g==}
 
-  '@solidjs/signals@2.0.7':
-    resolution: {integrity: sha512-xq4c9tUNN8t72QrcReOvoAS120CPBGTdfS9Kf/VhNWZwqxX+Y8ud6iilZ0Zeyt/Wl2ODNMl9Hxsy0gCwBLkegg==}
+  '@solidjs/signals@2.0.8':
+    resolution: {integrity: sha512-hdVvq3mG3w9F2y3Rw3Mb/9tgI5GvN91UnAzTz7np21lpOXHqjyXr89qwi2TV/ZIcOQjqhpfFRDXYWpM7951nuw==}
     engines: {node: '>=22.12.0'}
 
-  '@solidjs/vite-plugin@3.1.0':
-    resolution: {integrity: sha512-SUI7PlHRZUgIqTPDfrRi2oWpaOuuDE9azGHkEJbrQtJtBiYpmFzgb7D48ZU4jbcceYI5neAQ4KoPmn17QM0l6A==}
+  '@solidjs/vite-plugin@3.1.1':
+    resolution: {integrity: sha512-IKrFEH8rbaTV2Nd+JaCEBtrIWu2hYAc0HUvJq06StMaxp+izynbpz9FqiC6vmbWpCqHnIpR/20ThA0S4Z/TCyg==}
     engines: {node: '>=22.12.0'}
     peerDependencies:
       '@babel/core': ^7.23.3 || ^8.0.0
       '@solidjs/babel-plugin': ^2.0.0
       '@solidjs/start-devtools': ^1.0.0-next.2
       '@solidjs/web': ^2.0.0
-      '@testing-library/jest-dom': ^5.16.6 || ^5.17.0 || ^6.0.0 || ^7.0.0
+      '@testing-library/jest-dom': ^5.16.6 || ^5.17.0 || ^6.0.0 || ^7.0.0 || ^8.0.0
       solid-js: ^2.0.0
       vite: ^8.0.0 || ^9.0.0
     peerDependenciesMeta:
@@ -3143,6 +3149,9 @@ packages:
   '@sveltejs/load-config@0.2.4':
     resolution: {integrity: sha512-7DhNT+Yc8xTaWsMpTRokkpr1WBuI/LGK2EI+s5m2f/5YkfP2IhRP6e6fzf3Q5CeuwFmBD64rNWxPPVdtCpcybQ==}
     engines: {node: '>= 18.0.0'}
+
+  '@sveltejs/ts-content-mapper@0.2.2':
+    resolution: {integrity: sha512-BgamNV0e1Pn+3sPRjkfsPCT0ny0YAYPcWJedRLt+bF0ZDw4G9vbvh1kVRxX2ILIcoc5yDAU74xlgXDr9/M3fbw==}
 
   '@sveltejs/vite-plugin-svelte@7.5.0':
     resolution: {integrity: sha512-k5Qs3b3GObSOt1M+lW5A8BDB0gAQKVEk7bvGYShmb6cUPQqNqnvTPjJjNb78apzasIhXWvPdf8zhoQ7JhhjoDQ==}
@@ -3585,6 +3594,136 @@ packages:
   '@types/yargs@17.0.35':
     resolution: {integrity: sha512-qUHkeCyQFxMXg79wQfTtfndEC+N9ZZg76HJftDJp+qH2tV7Gj4OJi7l+PiWwJ+pWtW8GwSmqsDj/oymhrTWXjg==}
 
+  '@typescript/typescript-aix-ppc64@7.1.2':
+    resolution: {integrity: sha512-YsNgZa+GznqU44qLeZgixR7cwSCJO9WHuI0bf7CtPV8Z1knfzy5kIU/I+P5b4BLtNNLyz6OAbDHLzCFN+jJLpg==}
+    engines: {node: '>=16.20.0'}
+    cpu: [ppc64]
+    os: [aix]
+
+  '@typescript/typescript-android-arm64@7.1.2':
+    resolution: {integrity: sha512-n2PyVOnlJtU4vqVxi2U3DknIcKjuGwGgXBiOjo3UOmF2isK3a14iZGTeNBjUZSGcmaU2t8OBuEXOtq3oPv5Iqw==}
+    engines: {node: '>=16.20.0'}
+    cpu: [arm64]
+    os: [android]
+
+  '@typescript/typescript-darwin-arm64@7.1.2':
+    resolution: {integrity: sha512-ROVgh8dtipoZEPF/9iT0KXjmSYYqEvJkE0lZ04hCOXuJM7aaZk/cqorkjTTxTg5flNNmgTkinIMKLso7xsqQAA==}
+    engines: {node: '>=16.20.0'}
+    cpu: [arm64]
+    os: [darwin]
+
+  '@typescript/typescript-darwin-x64@7.1.2':
+    resolution: {integrity: sha512-M6lYqP/RRk/R7qhC1/1w529Ta9j+xPmPC07VVqJffPRDcSeV6gapFu3z6kpjv8pt5D3ukjjonG7OZ+6laa4A9Q==}
+    engines: {node: '>=16.20.0'}
+    cpu: [x64]
+    os: [darwin]
+
+  '@typescript/typescript-freebsd-arm64@7.1.2':
+    resolution: {integrity: sha512-HwXqnoIqGZw5Tqkg6rErOfs2LSsvQDJ1+QwoPVVVlS5UI9mUIc0/h+yAO6guvSn4gg9RqfcvxP2kcIIV4CxGGw==}
+    engines: {node: '>=16.20.0'}
+    cpu: [arm64]
+    os: [freebsd]
+
+  '@typescript/typescript-freebsd-x64@7.1.2':
+    resolution: {integrity: sha512-rrb0b6dPAgqvLCu6/dz7+urwmnikpWlbo7f75GjZTL1yZzM0KTiDH3o+2uKorWW0U2+EoUHnzDxMKKWOFXB/0A==}
+    engines: {node: '>=16.20.0'}
+    cpu: [x64]
+    os: [freebsd]
+
+  '@typescript/typescript-linux-arm64@7.1.2':
+    resolution: {integrity: sha512-zq0kYEeJC23DfgGqh8muxOJEAhNxbWpsHpjz1iSex7sO7mX5tGZsLPmIGQO7IkJPQYNLxSQRX4FHpvH094uT1w==}
+    engines: {node: '>=16.20.0'}
+    cpu: [arm64]
+    os: [linux]
+
+  '@typescript/typescript-linux-arm@7.1.2':
+    resolution: {integrity: sha512-FyanH4+/SarhqHEKDgTEObfKxoIWAlyMCwU37gAoZY9S3Fz6IOttqXQzL4QWac2hGZglbLw8RWyNiDcU9gGO0Q==}
+    engines: {node: '>=16.20.0'}
+    cpu: [arm]
+    os: [linux]
+
+  '@typescript/typescript-linux-loong64@7.1.2':
+    resolution: {integrity: sha512-0KSGwfqibTsLMvWZ7Y7jqZNeGYLpi8ckcbW9Ucm9/nuyIrbo305TcQcpDw0Cr+Mq5+LNnCLyYBjAsqtOb9q13w==}
+    engines: {node: '>=16.20.0'}
+    cpu: [loong64]
+    os: [linux]
+
+  '@typescript/typescript-linux-mips64el@7.1.2':
+    resolution: {integrity: sha512-XOOBsphHfdsTli6N7YE7NjkEVimdEABnlM1uebgI7nkmPJfJNjWcx9+y90UnKL/vY6w84XriVtClZySTb4VUTQ==}
+    engines: {node: '>=16.20.0'}
+    cpu: [mips64el]
+    os: [linux]
+
+  '@typescript/typescript-linux-ppc64@7.1.2':
+    resolution: {integrity: sha512-39qp4v0NxL4XMmTpFks6IMSgsDmJnXKXCF7X/QQav3saRdETDIqd2CVN+z3zr/h9xywlwSt3/d+Wf7lmcn3Yow==}
+    engines: {node: '>=16.20.0'}
+    cpu: [ppc64]
+    os: [linux]
+
+  '@typescript/typescript-linux-riscv64@7.1.2':
+    resolution: {integrity: sha512-DLoZiLLG20x0PijSJ6dNzxrrzyTNRSzxg5tJQitP1kUp7noNuaZgVR2LGBnv0/wZQzvTNJZZ1JY5Accsu5GLXQ==}
+    engines: {node: '>=16.20.0'}
+    cpu: [riscv64]
+    os: [linux]
+
+  '@typescript/typescript-linux-s390x@7.1.2':
+    resolution: {integrity: sha512-QM2qw0r6ipAknjGP+MAudLz8A6AWOy+Omy0MI7sFGRfP4XqcHOStZLS4IQa24wyfB6IilEo0jBnEcBpmIcRwyQ==}
+    engines: {node: '>=16.20.0'}
+    cpu: [s390x]
+    os: [linux]
+
+  '@typescript/typescript-linux-x64@7.1.2':
+    resolution: {integrity: sha512-LSv/JtN5OWFCbptROBUlqgGaYF1f7oF8jDCvrZiGIUQJZZEfCWI6QPVzV3L/o8at0PavPSzrjVhfUPdpJvg0cg==}
+    engines: {node: '>=16.20.0'}
+    cpu: [x64]
+    os: [linux]
+
+  '@typescript/typescript-netbsd-arm64@7.1.2':
+    resolution: {integrity: sha512-SIdelBM3Ez7gnKRKX7E+G3amRZxOfFOXNBG1+ctQ2o1WwXu1xv9vFUJZMNtEphmAA+X/kn1qMICra3Ere6xnBw==}
+    engines: {node: '>=16.20.0'}
+    cpu: [arm64]
+    os: [netbsd]
+
+  '@typescript/typescript-netbsd-x64@7.1.2':
+    resolution: {integrity: sha512-2ARc0RcV2C4ZMk5IGY2F7CwxQG109haDqKhW/ipjcqwcpirBA6Hsco80Fd1BEmEsEZZxRCNRsOTYDmry4hmvjg==}
+    engines: {node: '>=16.20.0'}
+    cpu: [x64]
+    os: [netbsd]
+
+  '@typescript/typescript-openbsd-arm64@7.1.2':
+    resolution: {integrity: sha512-7jGJg4ONS55EDZ1XM9NjAh8KMzs12d8Z5D9fNmXZCENUV9w9DsbTi6+tuJkZz+duv/2qwG4DN/uAjl/Hjld/mw==}
+    engines: {node: '>=16.20.0'}
+    cpu: [arm64]
+    os: [openbsd]
+
+  '@typescript/typescript-openbsd-x64@7.1.2':
+    resolution: {integrity: sha512-9eVxgWWbFYKitj1QdWooGuGtkRi9/G0voRkavzDSofnCeKk66fGTRnpl77JoeQvrQURQu2NdbE6W+1giO6Mpnw==}
+    engines: {node: '>=16.20.0'}
+    cpu: [x64]
+    os: [openbsd]
+
+  '@typescript/typescript-sunos-x64@7.1.2':
+    resolution: {integrity: sha512-o38jupUDH8Q+JE1i8CKZU4Qo54LTmpwXec0zajQ9L/hxSR/C/9NRYWa1oTM5KOBIAiPKThx5zCWNs0UNEfIeLg==}
+    engines: {node: '>=16.20.0'}
+    cpu: [x64]
+    os: [sunos]
+
+  '@typescript/typescript-win32-arm64@7.1.2':
+    resolution: {integrity: sha512-rX04yghyJ/j+MHeTZ4tF+UEGxJd5ou3vN8/MhEP1HyiGwxDx+di6AWv7jfQppBW5L31d9eIraIgkI64SDwYiFA==}
+    engines: {node: '>=16.20.0'}
+    cpu: [arm64]
+    os: [win32]
+
+  '@typescript/typescript-win32-x64@7.1.2':
+    resolution: {integrity: sha512-SNVdGaIOq1Ju3DwgbFp6ZgO3mLjR2Glav8VZkTVcfl3yrVVnU5XXKHLHzSNuuQzh/eB72A/+ekqeJ3vr8ofvgQ==}
+    engines: {node: '>=16.20.0'}
+    cpu: [x64]
+    os: [win32]
+
+  '@typescript/typescript6@6.0.2':
+    resolution: {integrity: sha512-mbCddXd+jm7hfx7w2YU64/Av4/NqqeG3GoRZgxPcgoTxYjhrcfJRw9ULch71SS4G+Q3bOXFhRvPqjguN0Hyp5w==}
+    hasBin: true
+
   '@ungap/structured-clone@1.4.1':
     resolution: {integrity: sha512-Xbfi8Fb8nlnv2fxnjYiTB2lBaeXxMK6v7n+mQsSAZ6F1I8GA8Bv5j01/rjIPswXU2tRL34ZdWBqMYDpGxPpNcA==}
 
@@ -3743,22 +3882,22 @@ packages:
   '@vitest/spy@5.1.2':
     resolution: {integrity: sha512-PQl0/3+p9GaY71+MHywN6oyHfLhVDD5kcbm7oNRldA2F0ExMU3S8RQdnpteJ9gFAdK5P6KCgE6LqCpUgy57KzA==}
 
-  '@volar/language-core@2.5.0-alpha.4':
-    resolution: {integrity: sha512-pRMUozXlMzKKMlRPC7TG2IfevogdRS6HBkLsXkJeC7A9F48z+WVuFFA3hXtLJ08XUMdDnNS2bR/zaXFj0NZ2dA==}
+  '@volar/language-core@2.5.0-alpha.6':
+    resolution: {integrity: sha512-pwfdzfpJbJlCkWnvSPEHAl5BJYXXMOn7XpZmoq7nvZc8wY9+kHGlNiOd4UMUBhWWRdK+bo/LXzTwlfOR9a7PdA==}
 
-  '@volar/language-service@2.5.0-alpha.4':
-    resolution: {integrity: sha512-YEWRiG5xiUqc15h5P38lByz66d7DNtFgioKwvMlX8ucCi9jLuXPnPMUO7hka/UqEsQlbGzCWms4B1ybZ1KlAAg==}
+  '@volar/language-service@2.5.0-alpha.6':
+    resolution: {integrity: sha512-ddmFbiC9RcmYCxMg/ZflVZMRY54gc+wgxvhGYN0kgAfc8a+k/VKrPjjwAnaA2kbNHV4QCX/eHNAKbSgabt9sxA==}
     peerDependencies:
       typescript: <7
     peerDependenciesMeta:
       typescript:
         optional: true
 
-  '@volar/source-map@2.5.0-alpha.4':
-    resolution: {integrity: sha512-y1hOLvxW8KLmYLb8yALXXPDjFf6Sz6Cq/F4t8MYZlccVDTkoOrlgd8coWFCusEdwBfFJHGwOsHKSLdo5w6y/Kw==}
+  '@volar/source-map@2.5.0-alpha.6':
+    resolution: {integrity: sha512-SDFr4AX60WR+SrcGlQLPTvTPGtKtN7+2mw92EsPrZpV1ufTAUyooAQZk34s6Czhc88PSIa8Z0o4ZEnVyBXFAFQ==}
 
-  '@volar/typescript@2.5.0-alpha.4':
-    resolution: {integrity: sha512-GtWZNF7bAAHc3DkLbLCvVS3xvSixB2E4x/Nl11Jptqg/MtiuthrMqtsC6fswDxD3BUncp/zzrzaghiw4YDHyXg==}
+  '@volar/typescript@2.5.0-alpha.6':
+    resolution: {integrity: sha512-zuVtygEEp8gmTc1f3K029b1gqP646/MNLr6zHrOThF8KbBhBEIVgESr93tirfdDCSCXG1QIlcRQ/6cZMcs4xvg==}
     peerDependencies:
       typescript: <7
     peerDependenciesMeta:
@@ -3780,8 +3919,8 @@ packages:
   '@vue/compiler-ssr@3.5.49':
     resolution: {integrity: sha512-CHKscVttNy2VmTAu7RzC9NF9K71kbFhpm3nTscC9aHF8RJ4Z7kJltTLXWmlJbcPkoqoGyjdmbfhuFY8eAibewg==}
 
-  '@vue/language-core@3.4.6':
-    resolution: {integrity: sha512-IpQ9lq5et41hCgB6paxq1pb7D1HC3MRrAf61r+XQLTyZrgEvKbbHnYwxkZGDVpgQhrINbhUr9tQJ8COVxrACCQ==}
+  '@vue/language-core@3.4.7':
+    resolution: {integrity: sha512-WePNaUEg5vfEY9ObyUMYcPtATgZVgPzPBFNan4IJuYl5k/tAp9PuGHQ41ZyQYN6wKs9r/jmtveemwC1JxlEUHA==}
 
   '@vue/reactivity@3.5.49':
     resolution: {integrity: sha512-ySUqRl38T1dd1JcWVnOh+bwsgjoldqGvagZw5BFZQtYWTa5XjNlIPGl4LaJUefqF1+k9g5z33SCUQP4KoTEfyg==}
@@ -4046,8 +4185,8 @@ packages:
     resolution: {integrity: sha512-BLrgEcRTwX2o6gGxGOCNyMvGSp35YofuYzw9h1IMTRmKqttAZZVU67bdb9Pr2vUHA8+j3i2tJfjO6C6+4myGTA==}
     engines: {node: 18 || 20 || >=22}
 
-  baseline-browser-mapping@2.11.47:
-    resolution: {integrity: sha512-DgQO4E9pKdgLSv5X5TutYIdi6tAgKmOPYHSw3QIIrGcJwuLRk6RiPSjiwhX99KLmXpJ8PCwRh4ROJAMedCgIWQ==}
+  baseline-browser-mapping@2.11.48:
+    resolution: {integrity: sha512-F6P09Qj6RHdQTmd/vOzJftLDurmLi4zKRcVEFab2RGFqfU4Nl6IrgTTiCyqYeqe4olKboQUEC1k5xMF1EQ3sGg==}
     engines: {node: '>=6.0.0'}
     hasBin: true
 
@@ -4057,8 +4196,8 @@ packages:
   bcp-47@3.0.1:
     resolution: {integrity: sha512-yQfnwU37ZGoP8z+g4rKCp9JtsrFWlWxI3xJXo/M47HX5YBibBzFjlYUUho7gtaOdZ+mtEqEpbJbw68nI6WoKqA==}
 
-  better-auth@1.7.32:
-    resolution: {integrity: sha512-Q6hhVIxlKfYshK029peN9xjOes9UNfTaJvMQQW+4cYCbKoIvaFJDWRlWUAEowzJq6E8RclTR0KSIcCCOVedZPg==}
+  better-auth@1.7.33:
+    resolution: {integrity: sha512-9qOdoOpF+uKU1Xhi2sfY3eqtXWtVJYUNoHm+ugQWe8BrKqNUpFf73ouJmyuG2WYxt+zWnPVGOYi0smGNVUpMWg==}
     peerDependencies:
       '@lynx-js/react': '*'
       '@prisma/client': ^5.0.0 || ^6.0.0 || ^7.0.0
@@ -4119,8 +4258,8 @@ packages:
       vue:
         optional: true
 
-  better-call@1.4.6:
-    resolution: {integrity: sha512-tJ3lkMFeQProwiuZiQApwgVmYmBfXM4sAP7HxMsnAFtl4NWZhamG+RGoMNgHwGYkmcB+3eWyo3vgt4sWUUSdQA==}
+  better-call@1.4.10:
+    resolution: {integrity: sha512-2pRZ+vDKdB+6Dmo2fuvDHz9/L2svQa/pIPKuv1i0yKrYz52ZHObd2D0BUJIOnsq5ec9nVKuGzegUfdk6AVMZfQ==}
     peerDependencies:
       zod: ^4.0.0
     peerDependenciesMeta:
@@ -4181,8 +4320,8 @@ packages:
     resolution: {integrity: sha512-Sp1ablJ0ivDkSzjcaJdxEunN5/XvksFJ2sMBFfq6x0ryhQV/2b/KwFe21cMpmHtPOSij8K99/wSfoEuTObmuMQ==}
     engines: {node: '>= 0.4'}
 
-  call-bind@1.0.9:
-    resolution: {integrity: sha512-a/hy+pNsFUTR+Iz8TCJvXudKVLAnz/DyeSUo10I5yvFDQJBFU2s9uqQpoSrJlroHUKoKqzg+epxyP9lqFdzfBQ==}
+  call-bind@1.0.10:
+    resolution: {integrity: sha512-0CHlaXJIvt8n3HEwnjPYkQlrqvGqhfYWYFik6UO6GaD1CZrgeP6/QbNhPcc7q2DozXbUFXZVMZ3JAPZog+UtkA==}
     engines: {node: '>= 0.4'}
 
   call-bound@1.0.4:
@@ -4201,8 +4340,8 @@ packages:
     resolution: {integrity: sha512-Gmy6FhYlCY7uOElZUSbxo2UCDH8owEk996gkbrpsgGtrJLM3J7jGxl9Ic7Qwwj4ivOE5AWZWRMecDdF7hqGjFA==}
     engines: {node: '>=10'}
 
-  caniuse-lite@1.0.30001837:
-    resolution: {integrity: sha512-9oK/iLFQayzhPPz0zYQYgC6MaRmZUpjiAw651IrDo3hPfgZrbYu0WUFiqZdt+9Egfy975/t8WvFpjxVK+k2i9w==}
+  caniuse-lite@1.0.30001838:
+    resolution: {integrity: sha512-kIMt27LTIY2apY4ofmY2+T+MY9QAuXQybQvBfAlmb0NcPi415rwY7VhDSJGF/9LTc+unXm3x7vpdDuCSCJPWtw==}
 
   canvas-roundrect-polyfill@0.0.1:
     resolution: {integrity: sha512-yWq+R3U3jE+coOeEb3a3GgE2j/0MMiDKM/QpLb6h9ihf5fGY9UXtvK9o4vNqjWXoZz7/3EaSVU3IX53TvFFUOw==}
@@ -4597,8 +4736,8 @@ packages:
   dayjs@1.11.15:
     resolution: {integrity: sha512-MC+DfnSWiM9APs7fpiurHGCoeIx0Gdl6QZBy+5lu8MbYKN5FZEXqOgrundfibdfhGZ15o9hzmZ2xJjZnbvgKXQ==}
 
-  dayjs@1.11.23:
-    resolution: {integrity: sha512-QDTCU0M0MxR3hQfnlDJfwekQiaanm1ubOD231u73WBckQ/fsamwRLiE2GBz6D3a/xF1NgfiDLJjXBa1hYOYTtQ==}
+  dayjs@1.12.1:
+    resolution: {integrity: sha512-2N5kF/TOoFjc21WBpdZzT0T9qenPt9Ol9lHGGyRqTxvD9+P+m5XpulqOumJfcZx2UyjtMPHdjb7FmglPiCQl1w==}
 
   debug@2.6.9:
     resolution: {integrity: sha512-bC7ElrdJaJnPbAP+1EotYvqZsb3ecl5wi6Bfi6BJTUcNowp6cvspg0jXznRTKDjm/E7AdgFBVeAPVMNcKGsHMA==}
@@ -4637,6 +4776,9 @@ packages:
   decimal.js@10.6.0:
     resolution: {integrity: sha512-YpgQiITW3JXGntzdUmyUR1V812Hn8T1YVXhCu+wO3OpS4eU9l4YdD3qjyiKdV6mvV29zapkMeD390UVEf2lkUg==}
 
+  dedent-js@1.0.1:
+    resolution: {integrity: sha512-OUepMozQULMLUmhxS95Vudo0jb0UchLimi3+pQ2plj61Fcy8axbP9hbiD4Sz6DPqn6XG3kfmziVfQ1rSys5AJQ==}
+
   dedent@1.7.2:
     resolution: {integrity: sha512-WzMx3mW98SN+zn3hgemf4OzdmyNhhhKz5Ay0pUfQiMQ3e1g+xmTJWp/pKdwKVXhdSkAEGIIzqeuWrL3mV/AXbA==}
     peerDependencies:
@@ -4649,8 +4791,8 @@ packages:
     resolution: {integrity: sha512-3sUqbMEc77XqpdNO7FRyRog+eW3ph+GYCbj+rK+uYyRMuwsVy0rMiVtPn+QJlKFvWP/1PYpapqYn0Me2knFn+A==}
     engines: {node: '>=0.10.0'}
 
-  define-data-property@1.1.5:
-    resolution: {integrity: sha512-Fjqb9QjPWg8gIuH1k+voXrTFPFBOE0tSfpMhLzfCvv+an+x2TCkfoDvenlr+hyuG6DWqbxVFxeg/mhICfxcL1A==}
+  define-data-property@1.1.6:
+    resolution: {integrity: sha512-WzWcRP83ANP2ZXqCgtGJWBvUGGTTcIUHbesgyBlswUNJ11tUIpfbaRIRF1oIG7ILbHQ2vdJ/J1VBhPAyl+1ocQ==}
     engines: {node: '>= 0.4'}
 
   define-properties@1.2.1:
@@ -4717,8 +4859,8 @@ packages:
     engines: {node: '>=0.10.0'}
     hasBin: true
 
-  electron-to-chromium@1.5.520:
-    resolution: {integrity: sha512-DkNGt9gwqcjVTjRkjkfYDUSaB6ZxbsACaRAlXbr2uDwuDf4iM7nJ3kmHIXkXGFMZQCNKlpbuSzBRV0dzGZ6idg==}
+  electron-to-chromium@1.5.522:
+    resolution: {integrity: sha512-EGH1M5rCwYPy9vsnNIJ2ylW/rvRsSGq4Ldp7z1qUKH66guY2lWsJ/t83hc2Jc4nowLE9dcLlOj379maIuSuZyA==}
 
   emittery@0.13.1:
     resolution: {integrity: sha512-DeWwawk6r5yR9jFgnDKYt4sLS0LmHJJi3ZOnb5/JdbYwj3nW+FxQnHIjhBKz8YLC7oRNPVM9NQ47I3CVx34eqQ==}
@@ -4740,8 +4882,8 @@ packages:
     resolution: {integrity: sha512-mIteYONiEfc4xWf2F1WXovh1c8npzS00vNeiUPdwFF+QlVJni+gNvpQltLMQhob8rew/bWWc/bGTuUr0EUGt0w==}
     engines: {node: '>= 0.8'}
 
-  enhanced-resolve@5.30.0:
-    resolution: {integrity: sha512-GszKPziOsl3ciSpcHe/Kto/aW/bvDwLqt62O5X3TxKTUbA8YJ2ORyixdXE1Q4zdW+jKaWu81KYaqcuwpnAzzOQ==}
+  enhanced-resolve@5.30.1:
+    resolution: {integrity: sha512-fO8PY11vM81obbfUO0OBUWL/XLYqKbsfAyFA2QIRjubj2SX6DuIOdgQCVNtIkDQC+EUGfsebPRsu2Zqep3GEkw==}
     engines: {node: '>=10.13.0'}
 
   entities@6.0.1:
@@ -4793,8 +4935,8 @@ packages:
     resolution: {integrity: sha512-cPi5ujnvMDSQwBkmpbH/y/KKYyhXG5Qca5eJPfeTnKGiemdPaJdAkXBB1DeCoyKOZFXaf0gda6ITFSLySgjlCg==}
     engines: {node: '>= 0.4'}
 
-  es-to-primitive@1.3.4:
-    resolution: {integrity: sha512-yPDz7wqpg1/mmHLmS3tcfTfbw5f1eryXvyghYBffGdERwe+mV7ZcWzTR8LR17Kvqt3qfPurjlonmnq3MKXIOXw==}
+  es-to-primitive@1.3.5:
+    resolution: {integrity: sha512-1P7ByPeY0UlWBH621vfiupcYYrB6TcaCtGNlV7r93ZVdRH+QeipjeKjV/7JXMDOyVwP1gGsgfY0O7gU9yr+gRA==}
     engines: {node: '>= 0.4'}
 
   es-toolkit@1.54.0:
@@ -4884,9 +5026,9 @@ packages:
     resolution: {integrity: sha512-Dv6QjDLpR2jmdb8M6XQXiCcpEom7mK8TOqnr0/TngDKsG2DHVkO8+XnVxkJVN7BuS1I3OrGw6N8j5DaaGgkDRQ==}
     engines: {node: '>= 8.0.0'}
 
-  express-oauth2-jwt-bearer@1.10.0:
-    resolution: {integrity: sha512-sicg3wCTOdxiipC2noQ9XRVK94SO0wky8NmBbS6fsYZg8vWHizjvNt2HiPlUp6vLFu2eyIcWsqnJkZonqy1vzg==}
-    engines: {node: ^12.19.0 || ^14.15.0 || ^16.13.0 || ^18.12.0 || ^20.2.0 || ^22.1.0 || ^24.0.0}
+  express-oauth2-jwt-bearer@1.11.0:
+    resolution: {integrity: sha512-5ZHTFV/2L7t8UhFBsEqSe5TgZtx4NSqj94sbNQ2bdPQV7sVHTftsBVkJT4HPJaBnKnHCJ7n520fPE9VDrF0zpg==}
+    engines: {node: ^12.19.0 || ^14.15.0 || ^16.13.0 || ^18.12.0 || ^20.2.0 || ^22.1.0 || ^24.0.0 || ^26.0.0}
 
   express-openid-connect@3.4.1:
     resolution: {integrity: sha512-bgVI8KrwP+12lMBDFiWoeg7MfeHAZeBXm3SNwpAwbfg1kP5LKgk2WdDpplfPpWZgXPfATFiWvKFV9aGuX51M7w==}
@@ -4924,8 +5066,8 @@ packages:
   fast-json-stable-stringify@2.1.0:
     resolution: {integrity: sha512-lhd/wF+Lk98HZoTCtlVraHtfh5XYijIjalXck7saUtuanSDyLMxnHhSXEDJqHxD7msR8D0uCmqlkwjCV8xvwHw==}
 
-  fast-uri@3.1.9:
-    resolution: {integrity: sha512-hS/0Wt3Ya043oKXs0sIxrMpKQITXhMLIrVAKKXi4gozGC9v7YRWVnXIZzjNPTO02M9BdxLCWqK1yRXgNziVyJQ==}
+  fast-uri@3.1.10:
+    resolution: {integrity: sha512-gxhhkJzZR6vM+F6GLz+7y3fRsSCWbHyOmIyKkLUViyqQcgMfDpfwdUmvqpoGaGzk+aWn7UN+XdMxjtY6hzJT5A==}
 
   fastdom@1.0.12:
     resolution: {integrity: sha512-LB+xjSTEbjHE1cWsxu+tN2Xqr1kpi+V9aADI7sVM5ZMaXyYGPHULQMzpJMYqOTULK/73pUkWVzzObFRBkPr+hg==}
@@ -5088,8 +5230,8 @@ packages:
   glur@1.1.2:
     resolution: {integrity: sha512-l+8esYHTKOx2G/Aao4lEQ0bnHWg4fWtJbVoZZT9Knxi01pB8C80BR85nONLFwkkQoFRCmXY+BUcGZN3yZ2QsRA==}
 
-  gopd@1.2.0:
-    resolution: {integrity: sha512-ZUKRh6/kUFoAiTAtTYPZJ3hw9wNxx+BIBOijnlG9PnrJsCcSjs1wyyD6vJpaYtgnzDrKYRSqf3OO6Rfa93xsRg==}
+  gopd@1.2.1:
+    resolution: {integrity: sha512-jsh/AW5GGZpbuckE03EaYCSjaj+2K+/LIZcTBChzDRfp46k5uq67QxJXTcoEdh7jeSwmkFU8+yJ+MKVi7GoC2w==}
     engines: {node: '>= 0.4'}
 
   graceful-fs@4.2.12:
@@ -5098,8 +5240,8 @@ packages:
   hachure-fill@0.5.2:
     resolution: {integrity: sha512-3GKBOn+m2LX9iq+JC1064cSFprJY4jL1jCXTcpnfER5HYE2l/4EfWSGzkPa/ZDBmYI0ZOEj5VHV/eKnPGkHuOg==}
 
-  happy-dom@21.1.2:
-    resolution: {integrity: sha512-NeL4edpu5Qjv3zRJq/AnFrE4pDqKH74hsX0o1DVdIh5mxmfXsXr0T3J4ETWqK0PAZGTXizK0sZBcR3DCaLJbYw==}
+  happy-dom@21.1.4:
+    resolution: {integrity: sha512-Ab4cM4NPpgF9wqIY6iiSZAWG9YfnR0SwC5oC9N7nWv+vrYcEC5gEp8u1LLXFtmN6F/69fhG8hphIlFVb18V1uw==}
     engines: {node: '>=20.0.0'}
 
   has-bigints@1.1.0:
@@ -5178,8 +5320,8 @@ packages:
   image-blob-reduce@3.0.1:
     resolution: {integrity: sha512-/VmmWgIryG/wcn4TVrV7cC4mlfUC/oyiKIfSg5eVM3Ten/c1c34RJhMYKCWTnoSMHSqXLt3tsrBR4Q2HInvN+Q==}
 
-  immer@11.2.26:
-    resolution: {integrity: sha512-NHZ1azJ8XTJY0eShnZuSFlvWY+jwtmpx1J69sXHssT9Fl9teTT1en/Majtd/2Ya6JlQwdlwBgKXECybMjgPdqw==}
+  immer@11.2.28:
+    resolution: {integrity: sha512-/yy7+yjF5cwNmKTCtdt3tqT6XF1obc6kyQPlnlzwlE5Xl8zOWn9t6faFMpR40zP7IU/dXjnRd3Pp1rKUsCrneg==}
 
   immutable@4.3.9:
     resolution: {integrity: sha512-ObHy4YN7ycwZOUCLI1/6svfyAFu7vL8RhAvVu/bh/RZW9EPlOyDaQ9jDQWCtdqzaXUjgXZCW1migtHE7YI7UGQ==}
@@ -5218,8 +5360,8 @@ packages:
     resolution: {integrity: sha512-0KI/607xoxSToH7GjN1FfSbLoU0+btTicjsQSWQlh/hZykN8KpmMf7uYwPW3R+akZ6R/w18ZlXSHBYXiYUPO3g==}
     engines: {node: '>= 0.10'}
 
-  iron-session@9.1.0:
-    resolution: {integrity: sha512-ev5xEgYgRcG3tSUMlX5i9fL/AedBYqDOnojk7Ihqs/scFDQ2u4FzwZybhYkJasCSKeIong128SCQlSbvWu9s0g==}
+  iron-session@9.1.1:
+    resolution: {integrity: sha512-3lp4fCD9hJlcN65n0C4hYFF3ZPcRnQlOI4foKachDiu6fnYhNG8qWUF7UXMKV6X8N8bCprBh+FnX/0ZoSOdgMg==}
     engines: {node: '>=22.13.0'}
 
   iron-webcrypto@2.0.3:
@@ -5596,10 +5738,6 @@ packages:
     resolution: {integrity: sha512-v7ebU7ZLESvektGr2M0c7mn4+Tf/gaX4+1wrChiiVyh/G4FcdtEuta6LfWbhGL0m8n6HsIqUrpD6JHLKdiWVbA==}
     hasBin: true
 
-  js-yaml@4.3.2:
-    resolution: {integrity: sha512-SFNOvSJ+Dgf/9An904Yx+CgSlIPCkIpao4qo51lpee25TIRejdH3rhR4EZMGoNx3/TP3O+wzWuiTFl4sqbltzA==}
-    hasBin: true
-
   js-yaml@4.3.3:
     resolution: {integrity: sha512-Ba8qCsNXxvfnGJyExbqwstn5IFwq8XC2HkzWmJasttDy0B+wDPhZ6CfwcSpSUcgjChic8VBPQG0yumFhofT0rQ==}
     hasBin: true
@@ -5842,8 +5980,8 @@ packages:
   lru-cache@10.4.3:
     resolution: {integrity: sha512-JNAzZcXrCt42VGLuYz0zfAzDfAvJWW6AfYlDBQyDV5DClI2m5sAmK+OIO7s59XfsRsWHp02jAJrRadPRGTt6SQ==}
 
-  lru-cache@11.6.12:
-    resolution: {integrity: sha512-PiUC81tV7TwirRvX2PBnfYhPUPx1W8avduNrjJbDONu7dRjd7D5/834l/+D1iPy04hQ0ZgL5LP/vI/ZE+dBWLg==}
+  lru-cache@11.6.15:
+    resolution: {integrity: sha512-aYVbQBcl5th1JBw8wSCs/1WPT7VyuT2BOeAq9zcp0SeNA0OWSsjhv6AudMS8L5zssPO9ejzVaZD63HDAQZoVgA==}
     engines: {node: 20 || >=22}
 
   lru-cache@5.1.1:
@@ -6283,8 +6421,8 @@ packages:
     resolution: {integrity: sha512-YJx6RXKrVrWaphEYf++EdOOx9EH18vM8RSZN/P1Y+NokTKqYAca/ejXwVLyiEpNju4HPZEk3Y2uZouwMqUlcgg==}
     engines: {node: '>=4.0.0'}
 
-  pm2@7.1.4:
-    resolution: {integrity: sha512-VYvhFCuuPUJEJFq476Zzz6vZQhNduLiGM21H+jeImck5iZgyyBcDq0FZUa8CU51YplLU0iUEnonx3WmjR446Bg==}
+  pm2@7.1.5:
+    resolution: {integrity: sha512-Sbr4rxAhYBcxFK0iJvJww5IoT/KxsQpmjyT26DQ/xP77kr9sZnPE+hrnpSMzh044Ss5F7+xYg78ilxMihN9HlA==}
     engines: {node: '>=18.0.0'}
     hasBin: true
 
@@ -6337,8 +6475,8 @@ packages:
   promise-limit@2.7.0:
     resolution: {integrity: sha512-7nJ6v5lnJsXwGprnGXga4wx6d1POjvi5Qmf1ivTRxTjH4Z/9Czja/UCMLVmB9N93GeWOU93XaFaEt6jbuoagNw==}
 
-  prosemirror-changeset@2.5.1:
-    resolution: {integrity: sha512-QsFXLikkQypTLW06j62tH8Yzukw7CbSZJ17CnEuz/9zMDFlCB/riQcXXBHqS6P/ApQ9n91kNcbqd0zjAQFHEkg==}
+  prosemirror-changeset@2.5.2:
+    resolution: {integrity: sha512-ubl6jlnUAyUSmPJiCbQu7nCknkdR/LRBAt3ecSqEbRSs4xaZgSB4N7Al3OY+eknPd+AmNBje+0Tw4/EibvyuAg==}
 
   prosemirror-commands@1.7.3:
     resolution: {integrity: sha512-0qasJJL5b8qa12ofih8FNsEHHGND83CxKHTYqnkyBB0jZXyeoZCnknJW/TjSs9Tv3l5aHWTnCaPeYI8BdpCIJQ==}
@@ -6709,13 +6847,11 @@ packages:
       webpack:
         optional: true
 
+  scule@1.3.0:
+    resolution: {integrity: sha512-6FtHJEvt+pVMIB9IBY+IcCJ6Z5f1iQnytgyfKMhDKgmzYG+TeH/wx1y3l27rshSbLiSanrR9ffZDrEsmjlQF2g==}
+
   semver@6.3.2:
     resolution: {integrity: sha512-GYrCADwpu6yV5OAvchkQ27Z5wwMxWAEMg5NNWjyHh/5DboFFqbdbvYNIvZouQpxXyeMPoTOh0vdPYKlf0ZswdQ==}
-    hasBin: true
-
-  semver@7.7.2:
-    resolution: {integrity: sha512-RF0Fw+rO5AMf9MAyaRXI4AV0Ulj5lMHqVxxdSgiVbixSCXoEmmX/jk0CuJw4+3SqroYO9VoUh+HcuJivvtJemA==}
-    engines: {node: '>=10'}
     hasBin: true
 
   semver@7.8.6:
@@ -6727,8 +6863,8 @@ packages:
     resolution: {integrity: sha512-1gnZf7DFcoIcajTjTwjwuDjzuz4PPcY2StKPlsGAQ1+YH20IRVrBaXSWmdjowTJ6u8Rc01PoYOGHXfP1mYcZNQ==}
     engines: {node: '>= 18'}
 
-  serialize-javascript@7.1.7:
-    resolution: {integrity: sha512-1UgUFZEUwMlyfcBUsxdfjTLgmoOP0WRIdmcMUbolVmy/SuL85kt1KUaz2TepFLrG+May/bOCEae8Cm8zq4RtAQ==}
+  serialize-javascript@7.1.8:
+    resolution: {integrity: sha512-lzbKaDsg3xseZm0M2oOsjylAmYW/04skWFYgYq6ppc/gXnZfqDJMq8ATyGXr79dubLe76CSLRVElU7S1Z2Jglw==}
     engines: {node: '>=20.0.0'}
 
   seroval-plugins@1.9.4:
@@ -6737,8 +6873,8 @@ packages:
     peerDependencies:
       seroval: ^1.8.0
 
-  seroval@1.9.15:
-    resolution: {integrity: sha512-M3DBBKJp7xoYvb9vm01XaSdDlJ9gW6U6VyEzr7aFfUb7qDoNkWp60QwIbCczYraZBUYBirKh20mlPZ6VlX44/Q==}
+  seroval@1.9.16:
+    resolution: {integrity: sha512-h5w/HiCiaGzC0o8LJYhRHHtgf5Xpfnhss9XQ1DDeR9HRBXlESOcBh7E6lROEBphDhV7MfTl63QOOLhGxf5Hdwg==}
     engines: {node: '>=20'}
 
   serve-static@2.2.1:
@@ -6822,8 +6958,8 @@ packages:
     resolution: {integrity: sha512-RQsvleCbF8cVHEv+xuDGaA4pOizFqJ0GgjtMSRo6oP8pnN7WsigHgVGey6aILRBKv4W2YOMHLqbKdnB6hpB9fw==}
     engines: {node: '>=20.0.0'}
 
-  solid-js@2.0.7:
-    resolution: {integrity: sha512-U7uw5IteYJiM63ICIIx4gQ6XJn9m0DXSepCW66ekwBr1CW/CLqN8ZBSAAaCWv48HA3kCqEpe+cy2HNXZB31OOQ==}
+  solid-js@2.0.8:
+    resolution: {integrity: sha512-X9A84lowPLp7R2+UmJkpH7TpZoNeZkpxtlnCrk6COjTljVRQp3iYJNzE1QqEUjJCXCW/EE6dqFcR4r7xDbpVyg==}
     engines: {node: '>=22.12.0'}
 
   source-map-js@1.3.0:
@@ -6886,16 +7022,16 @@ packages:
     resolution: {integrity: sha512-tHNHTxInrYLCga9O9YGxWA3G9/nnzQw8UGAyqGx3Ar1pSTTzIuM4woFSq4SowkXCjJIwq5sIiQvEfRI9tCH1qQ==}
     engines: {node: '>= 0.4'}
 
-  string.prototype.trim@1.2.11:
-    resolution: {integrity: sha512-PwvK7BU+CMTJGYQCTZb5RWXIML92lftJLhQz1tBzgKiqGxJaMlBAa48POXaNAC2s4y8jr3EFqrkF9+44neS46w==}
+  string.prototype.trim@1.2.12:
+    resolution: {integrity: sha512-ig7ThXlvX7o/E0TM3nZXIzBWr/DVAz/oLKO6T3jcSBgTRTwD5aCoxAiHkJ80xT1PZr+AjpylNDiQaxmlkTWVcA==}
     engines: {node: '>= 0.4'}
 
-  string.prototype.trimend@1.0.10:
-    resolution: {integrity: sha512-2+3aDAOmPTmuFwjDnmJG2ctEkQKVki7vOSqaxkv42Mowj1V6PnvuwFCRrR5lChUux1TBskPjfkeTOhqczDMxTw==}
+  string.prototype.trimend@1.0.11:
+    resolution: {integrity: sha512-xjR+CdUkqYW9pRwZa/khArkpEde9ZVFZiim5qyA+99iKmAkn8xHn1YGQPOQ72mj4sOcIES09aG1GjYUfbnLGPg==}
     engines: {node: '>= 0.4'}
 
-  string.prototype.trimstart@1.0.8:
-    resolution: {integrity: sha512-UXSH262CSZY1tfu3G3Secr6uGLCFVPMhIqHjlgCUtCCcgihYc/xKs9djMTMUOb2j1mVSeU8EU6NWc/iQKU6Gfg==}
+  string.prototype.trimstart@1.0.9:
+    resolution: {integrity: sha512-43UjUygANSThV8OMBkOJ5YU5ATYw22o/RU1+NNQXS3iFtvinzm4G2vKuXmzj3V/SoP7DUviwnFsrmOYyGuxlsA==}
     engines: {node: '>= 0.4'}
 
   stringify-object@3.3.0:
@@ -6977,8 +7113,14 @@ packages:
       svelte: ^4.0.0 || ^5.0.0
       typescript: ^5.0.0 || ^6.0.0 || ^7.1.0
 
-  svelte@5.66.0:
-    resolution: {integrity: sha512-Siawy18GO0x78KVUh8N/BLzMqYIt/15ZWt9WIBlebgQchttavjNUOinm0b+LXK8hrvEnuXVKfgEl309PhYORQQ==}
+  svelte2tsx@0.7.68:
+    resolution: {integrity: sha512-KY3LJvlReKo/IBvmT87C8NU67plFD/OX6BvQPCA5qbNjsEA7kvp0fe/fOSE4P9BKJSWK5zdGj2SNkyXigbmcpg==}
+    peerDependencies:
+      svelte: ^3.55 || ^4.0.0 || ^5.0.0
+      typescript: ^4.9.4 || ^5.0.0 || ^6.0.0 || ^7.1.0-0 || ^7.1.1-0
+
+  svelte@5.67.0:
+    resolution: {integrity: sha512-C9DOi49uQAuNjWFspSgZ5ulpObNsltqxqOhvoz5lF+0wnvM0QZsf2i//HdJDo3aRrFy0e5a4uJ3vOm5TDNF/OQ==}
     engines: {node: '>=18'}
 
   symbol-tree@3.2.4:
@@ -7149,6 +7291,11 @@ packages:
   typescript@6.0.3:
     resolution: {integrity: sha512-y2TvuxSZPDyQakkFRPZHKFm+KKVqIisdg9/CZwm9ftvKXLP8NRWj38/ODjNbr43SsoXqNuAisEf1GdCxqWcdBw==}
     engines: {node: '>=14.17'}
+    hasBin: true
+
+  typescript@7.1.2:
+    resolution: {integrity: sha512-cdQgy9zeZD9/O33DgeCRmRCC2Krndfwy28I/iE3smiIe94nXIxVHOHTWDa/uVFOXVjsUlc6IWAgtn7cGAVIEog==}
+    engines: {node: '>=16.20.0'}
     hasBin: true
 
   uid-safe@2.1.5:
@@ -7374,6 +7521,10 @@ packages:
     resolution: {integrity: sha512-C+r0eKJUIfiDIfwJhria30+TYWPtuHJXHtI7J0YlOmKAo7ogxP20T0zxB7HZQIFhIyvoBPwWskjxrvAtfjyZfA==}
     engines: {node: '>=14.0.0'}
 
+  vscode-jsonrpc@8.2.1:
+    resolution: {integrity: sha512-kdjOSJ2lLIn7r1rtrMbbNCHjyMPfRnowdKjBQ+mGq6NAW5QY2bEZC/khaC5OR8svbbjvLEaIXkOq45e2X9BIbQ==}
+    engines: {node: '>=14.0.0'}
+
   vscode-languageserver-protocol@3.17.5:
     resolution: {integrity: sha512-mb1bvRJN8SVznADSGWM9u/b07H7Ecg0I3OgXDuLdn307rl/J3A9YD6/eYOssqhecL27hK1IPZAsaqh00i/Jljg==}
 
@@ -7393,8 +7544,8 @@ packages:
   vscode-uri@3.2.0:
     resolution: {integrity: sha512-m2gXo3bn0G1kT9InzMf07fTbqMbGtyckj3bH5ktLO+1Ssv+yiATZ4dhwaQv9UZWxJh6E9IFGnQyjgWVDWVBDrg==}
 
-  vue-tsc@3.4.6:
-    resolution: {integrity: sha512-9VwYBUSPC/mtfK9VjUVhXbaeITI94GLFNqln3RbvQ3loaa0lz//Lsoy3zptYm0ssNfk7PXWnlnc9LuAbFeMxyg==}
+  vue-tsc@3.4.7:
+    resolution: {integrity: sha512-6OWxUojEtDrypuJnggtg8Ucnw1bdA3GIWAbmo6mY4iMF6eT9vwxghsR+SmJe8VKgbdejYpZ2EWLVrs2fSnUj9w==}
     hasBin: true
     peerDependencies:
       typescript: '>=5.0.0'
@@ -7570,18 +7721,6 @@ packages:
     resolution: {integrity: sha512-+QU2zd6OTD8XWIJCbffaiQeH9U73qIqafo1x6V1snCWYGJf6cVE0cDR4D8xRzcEnfI21IFrUPzPGtcPf8AC+Rw==}
     engines: {node: ^14.17.0 || ^16.13.0 || >=18.0.0}
 
-  ws@8.23.1:
-    resolution: {integrity: sha512-1rzWDSN0NOi3tpwgHsQExjWRoKUGtjCkJ2gZRaaRtzhYLboMytOI9pj9PU7yCgY37auqdd4OyLofZDbkeuZmPA==}
-    engines: {node: '>=10.0.0'}
-    peerDependencies:
-      bufferutil: ^4.0.1
-      utf-8-validate: '>=5.0.2'
-    peerDependenciesMeta:
-      bufferutil:
-        optional: true
-      utf-8-validate:
-        optional: true
-
   ws@8.23.4:
     resolution: {integrity: sha512-fCvBW950sCPQdxt9hnxMvBNfEuoVX+yoX47AfFV1lrNkH2UVa51ek9M44MbNYqJ8yL6akB3JNdzSYGjeDv3DMw==}
     engines: {node: '>=10.0.0'}
@@ -7689,8 +7828,8 @@ packages:
   zimmerframe@1.1.5:
     resolution: {integrity: sha512-msJxIvYDYcoNL+PJsu+7qmpDWsYmAxTY+2TNYXXF0hzBzBk0BMecOqDOG/EckUoKCuKwObfbugIl8QpqHDXeFA==}
 
-  zod@4.7.3:
-    resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
+  zod@4.7.4:
+    resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
 
   zustand@4.5.7:
     resolution: {integrity: sha512-CHOUy7mu3lbD6o6LJLfllpjkzhHXSBlX8B9+qPddUsIfeF5S/UZ5q0kmCsnRqT1UHFQZchNFDDzMbQsuesHWlw==}
@@ -7761,7 +7900,7 @@ snapshots:
       '@loaderkit/resolve': 1.0.7
       cjs-module-lexer: 1.4.3
       fflate: 0.8.4
-      lru-cache: 11.6.12
+      lru-cache: 11.6.15
       semver: 7.8.6
       typescript: 5.6.1-rc
       validate-npm-package-name: 5.0.1
@@ -8523,47 +8662,47 @@ snapshots:
 
   '@bcoe/v8-coverage@0.2.3': {}
 
-  '@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)':
+  '@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)':
     dependencies:
       '@better-auth/utils': 0.5.3
       '@better-fetch/fetch': 1.3.3
       '@standard-schema/spec': 1.1.0
-      better-call: 1.4.6(zod@4.7.3)
+      better-call: 1.4.10(zod@4.7.4)
       jose: 6.3.3
       kysely: 0.29.10
       nanostores: 1.5.5
-      zod: 4.7.3
+      zod: 4.7.4
 
-  '@better-auth/drizzle-adapter@1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)':
+  '@better-auth/drizzle-adapter@1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)':
     dependencies:
-      '@better-auth/core': 1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
+      '@better-auth/core': 1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
       '@better-auth/utils': 0.5.3
 
-  '@better-auth/kysely-adapter@1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)(kysely@0.29.10)':
+  '@better-auth/kysely-adapter@1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)(kysely@0.29.10)':
     dependencies:
-      '@better-auth/core': 1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
+      '@better-auth/core': 1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
       '@better-auth/utils': 0.5.3
     optionalDependencies:
       kysely: 0.29.10
 
-  '@better-auth/memory-adapter@1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)':
+  '@better-auth/memory-adapter@1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)':
     dependencies:
-      '@better-auth/core': 1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
+      '@better-auth/core': 1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
       '@better-auth/utils': 0.5.3
 
-  '@better-auth/mongo-adapter@1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)':
+  '@better-auth/mongo-adapter@1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)':
     dependencies:
-      '@better-auth/core': 1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
+      '@better-auth/core': 1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
       '@better-auth/utils': 0.5.3
 
-  '@better-auth/prisma-adapter@1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)':
+  '@better-auth/prisma-adapter@1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)':
     dependencies:
-      '@better-auth/core': 1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
+      '@better-auth/core': 1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
       '@better-auth/utils': 0.5.3
 
-  '@better-auth/telemetry@1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)':
+  '@better-auth/telemetry@1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)':
     dependencies:
-      '@better-auth/core': 1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
+      '@better-auth/core': 1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
       '@better-auth/utils': 0.5.3
       '@better-fetch/fetch': 1.3.3
 
@@ -8607,10 +8746,10 @@ snapshots:
       - refractor
       - sugar-high
 
-  '@blocknote/mantine@0.58.0(@floating-ui/dom@1.8.1)(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@mantine/core@9.9.4(@mantine/hooks@9.9.4(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@mantine/hooks@9.9.4(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@types/hast@3.0.5)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)':
+  '@blocknote/mantine@0.58.0(@floating-ui/dom@1.8.1)(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@mantine/core@9.9.4(@mantine/hooks@9.9.4(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@mantine/hooks@9.9.4(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@types/hast@3.0.5)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(@typescript/typescript6@6.0.2)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)':
     dependencies:
       '@blocknote/core': 0.58.0(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@types/hast@3.0.5)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
-      '@blocknote/react': 0.58.0(@floating-ui/dom@1.8.1)(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@types/hast@3.0.5)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
+      '@blocknote/react': 0.58.0(@floating-ui/dom@1.8.1)(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@types/hast@3.0.5)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(@typescript/typescript6@6.0.2)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
       '@mantine/core': 9.9.4(@mantine/hooks@9.9.4(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
       '@mantine/hooks': 9.9.4(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
       react: 19.3.1
@@ -8634,14 +8773,14 @@ snapshots:
       - y-protocols
       - yjs
 
-  '@blocknote/react@0.58.0(@floating-ui/dom@1.8.1)(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@types/hast@3.0.5)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)':
+  '@blocknote/react@0.58.0(@floating-ui/dom@1.8.1)(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@types/hast@3.0.5)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(@typescript/typescript6@6.0.2)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)':
     dependencies:
       '@blocknote/core': 0.58.0(@lezer/common@1.5.7)(@lezer/highlight@1.2.5)(@types/hast@3.0.5)(y-prosemirror@1.3.7(prosemirror-model@1.26.0)(prosemirror-state@1.4.4)(prosemirror-view@1.46.0)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
       '@floating-ui/react': 0.27.20(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
       '@tiptap/core': 3.35.4(@tiptap/pm@3.35.4)
       '@tiptap/pm': 3.35.4
       '@tiptap/react': 3.35.4(@floating-ui/dom@1.8.1)(@tiptap/core@3.35.4(@tiptap/pm@3.35.4))(@tiptap/pm@3.35.4)(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
-      frimousse: 0.4.0(react@19.3.1)(typescript@6.0.3)
+      frimousse: 0.4.0(@typescript/typescript6@6.0.2)(react@19.3.1)
       react: 19.3.1
       react-dom: 19.3.1(react@19.3.1)
       react-fast-compare: 3.2.4
@@ -8875,7 +9014,7 @@ snapshots:
   '@esbuild/win32-x64@0.28.2':
     optional: true
 
-  '@excalidraw/excalidraw@0.18.1(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(immer@11.2.26)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)':
+  '@excalidraw/excalidraw@0.18.1(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(immer@11.2.28)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)':
     dependencies:
       '@braintree/sanitize-url': 6.0.2
       '@excalidraw/laser-pointer': 1.3.1
@@ -8909,7 +9048,7 @@ snapshots:
       react-dom: 19.3.1(react@19.3.1)
       roughjs: 4.6.4
       sass: 1.51.0
-      tunnel-rat: 0.1.2(@types/react@19.3.5)(immer@11.2.26)(react@19.3.1)
+      tunnel-rat: 0.1.2(@types/react@19.3.5)(immer@11.2.28)(react@19.3.1)
     transitivePeerDependencies:
       - '@types/react'
       - '@types/react-dom'
@@ -9343,239 +9482,239 @@ snapshots:
       '@jridgewell/resolve-uri': 3.1.3
       '@jridgewell/sourcemap-codec': 1.6.0
 
-  '@lexical/a11y@0.54.0(typescript@6.0.3)':
+  '@lexical/a11y@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/clipboard@0.54.0(typescript@6.0.3)':
+  '@lexical/clipboard@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/html': 0.54.0(typescript@6.0.3)
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/list': 0.54.0(typescript@6.0.3)
-      '@lexical/selection': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/html': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/list': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/selection': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
       '@types/trusted-types': 2.0.7
-      lexical: 0.54.0(typescript@6.0.3)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/code-core@0.54.0(typescript@6.0.3)':
+  '@lexical/code-core@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/html': 0.54.0(typescript@6.0.3)
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/html': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/devtools-core@0.54.0(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3)':
+  '@lexical/devtools-core@0.54.0(@typescript/typescript6@6.0.2)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)':
     dependencies:
-      '@lexical/html': 0.54.0(typescript@6.0.3)
-      '@lexical/link': 0.54.0(typescript@6.0.3)
-      '@lexical/mark': 0.54.0(typescript@6.0.3)
-      '@lexical/table': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/html': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/link': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/mark': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/table': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
       react: 19.3.1
       react-dom: 19.3.1(react@19.3.1)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/dragon@0.54.0(typescript@6.0.3)':
+  '@lexical/dragon@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/extension@0.54.0(typescript@6.0.3)':
+  '@lexical/extension@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
       '@preact/signals-core': 1.15.0
-      lexical: 0.54.0(typescript@6.0.3)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/hashtag@0.54.0(typescript@6.0.3)':
+  '@lexical/hashtag@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/text': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/text': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/history@0.54.0(typescript@6.0.3)':
+  '@lexical/history@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/html@0.54.0(typescript@6.0.3)':
+  '@lexical/html@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/selection': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/selection': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/internal@0.54.0(typescript@6.0.3)':
+  '@lexical/internal@0.54.0(@typescript/typescript6@6.0.2)':
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/link@0.54.0(typescript@6.0.3)':
+  '@lexical/link@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/a11y': 0.54.0(typescript@6.0.3)
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/html': 0.54.0(typescript@6.0.3)
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/a11y': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/html': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/list@0.54.0(typescript@6.0.3)':
+  '@lexical/list@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/html': 0.54.0(typescript@6.0.3)
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/html': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/mark@0.54.0(typescript@6.0.3)':
+  '@lexical/mark@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/html': 0.54.0(typescript@6.0.3)
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/html': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/markdown@0.54.0(typescript@6.0.3)':
+  '@lexical/markdown@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/code-core': 0.54.0(typescript@6.0.3)
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/link': 0.54.0(typescript@6.0.3)
-      '@lexical/list': 0.54.0(typescript@6.0.3)
-      '@lexical/rich-text': 0.54.0(typescript@6.0.3)
-      '@lexical/selection': 0.54.0(typescript@6.0.3)
-      '@lexical/text': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/code-core': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/link': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/list': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/rich-text': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/selection': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/text': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/overflow@0.54.0(typescript@6.0.3)':
+  '@lexical/overflow@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      lexical: 0.54.0(typescript@6.0.3)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/plain-text@0.54.0(typescript@6.0.3)':
+  '@lexical/plain-text@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/clipboard': 0.54.0(typescript@6.0.3)
-      '@lexical/dragon': 0.54.0(typescript@6.0.3)
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/selection': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/clipboard': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/dragon': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/selection': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/react@0.54.0(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3)(yjs@13.6.33)':
+  '@lexical/react@0.54.0(@typescript/typescript6@6.0.2)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(yjs@13.6.33)':
     dependencies:
       '@floating-ui/react': 0.27.20(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
-      '@lexical/a11y': 0.54.0(typescript@6.0.3)
-      '@lexical/devtools-core': 0.54.0(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3)
-      '@lexical/dragon': 0.54.0(typescript@6.0.3)
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/hashtag': 0.54.0(typescript@6.0.3)
-      '@lexical/history': 0.54.0(typescript@6.0.3)
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/link': 0.54.0(typescript@6.0.3)
-      '@lexical/list': 0.54.0(typescript@6.0.3)
-      '@lexical/mark': 0.54.0(typescript@6.0.3)
-      '@lexical/markdown': 0.54.0(typescript@6.0.3)
-      '@lexical/overflow': 0.54.0(typescript@6.0.3)
-      '@lexical/plain-text': 0.54.0(typescript@6.0.3)
-      '@lexical/rich-text': 0.54.0(typescript@6.0.3)
-      '@lexical/table': 0.54.0(typescript@6.0.3)
-      '@lexical/text': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      '@lexical/yjs': 0.54.0(typescript@6.0.3)(yjs@13.6.33)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/a11y': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/devtools-core': 0.54.0(@typescript/typescript6@6.0.2)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
+      '@lexical/dragon': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/hashtag': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/history': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/link': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/list': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/mark': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/markdown': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/overflow': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/plain-text': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/rich-text': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/table': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/text': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/yjs': 0.54.0(@typescript/typescript6@6.0.2)(yjs@13.6.33)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
       react: 19.3.1
       react-dom: 19.3.1(react@19.3.1)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
       yjs: 13.6.33
 
-  '@lexical/rich-text@0.54.0(typescript@6.0.3)':
+  '@lexical/rich-text@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/a11y': 0.54.0(typescript@6.0.3)
-      '@lexical/clipboard': 0.54.0(typescript@6.0.3)
-      '@lexical/dragon': 0.54.0(typescript@6.0.3)
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/html': 0.54.0(typescript@6.0.3)
-      '@lexical/selection': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/a11y': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/clipboard': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/dragon': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/html': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/selection': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/selection@0.54.0(typescript@6.0.3)':
+  '@lexical/selection@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/table@0.54.0(typescript@6.0.3)':
+  '@lexical/table@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/clipboard': 0.54.0(typescript@6.0.3)
-      '@lexical/extension': 0.54.0(typescript@6.0.3)
-      '@lexical/html': 0.54.0(typescript@6.0.3)
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/utils': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/clipboard': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/extension': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/html': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/utils': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/text@0.54.0(typescript@6.0.3)':
+  '@lexical/text@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/utils@0.54.0(typescript@6.0.3)':
+  '@lexical/utils@0.54.0(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/selection': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/selection': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@lexical/yjs@0.54.0(typescript@6.0.3)(yjs@13.6.33)':
+  '@lexical/yjs@0.54.0(@typescript/typescript6@6.0.2)(yjs@13.6.33)':
     dependencies:
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
-      '@lexical/selection': 0.54.0(typescript@6.0.3)
-      lexical: 0.54.0(typescript@6.0.3)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
+      '@lexical/selection': 0.54.0(@typescript/typescript6@6.0.2)
+      lexical: 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
       yjs: 13.6.33
 
   '@lezer/common@1.5.7': {}
@@ -9682,7 +9821,7 @@ snapshots:
     dependencies:
       '@chevrotain/types': 11.1.2
 
-  '@napi-rs/wasm-runtime@1.3.1(@emnapi/core@1.11.3)(@emnapi/runtime@1.11.3)':
+  '@napi-rs/wasm-runtime@1.3.2(@emnapi/core@1.11.3)(@emnapi/runtime@1.11.3)':
     dependencies:
       '@emnapi/core': 1.11.3
       '@emnapi/runtime': 1.11.3
@@ -10216,7 +10355,7 @@ snapshots:
     dependencies:
       '@standard-schema/spec': 1.1.0
       '@standard-schema/utils': 0.3.0
-      immer: 11.2.26
+      immer: 11.2.28
       redux: 5.0.1
       redux-thunk: 3.1.0(redux@5.0.1)
       reselect: 5.4.0
@@ -10317,7 +10456,7 @@ snapshots:
 
   '@rollup/plugin-terser@1.1.0(rollup@4.71.1)':
     dependencies:
-      serialize-javascript: 7.1.7
+      serialize-javascript: 7.1.8
       smob: 1.6.2
       terser: 5.51.4
     optionalDependencies:
@@ -10530,7 +10669,7 @@ snapshots:
     dependencies:
       '@emnapi/core': 1.11.3
       '@emnapi/runtime': 1.11.3
-      '@napi-rs/wasm-runtime': 1.3.1(@emnapi/core@1.11.3)(@emnapi/runtime@1.11.3)
+      '@napi-rs/wasm-runtime': 1.3.2(@emnapi/core@1.11.3)(@emnapi/runtime@1.11.3)
     optional: true
 
   '@solidjs/compiler-win32-x64-msvc@2.0.6':
@@ -10545,27 +10684,27 @@ snapshots:
       '@solidjs/compiler-wasm32-wasi': 2.0.6
       '@solidjs/compiler-win32-x64-msvc': 2.0.6
 
-  '@solidjs/signals@2.0.7': {}
+  '@solidjs/signals@2.0.8': {}
 
-  '@solidjs/vite-plugin@3.1.0(@babel/core@7.29.21(supports-color@10.2.2))(@solidjs/web@2.0.7(solid-js@2.0.7))(solid-js@2.0.7)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))':
+  '@solidjs/vite-plugin@3.1.1(@babel/core@7.29.21(supports-color@10.2.2))(@solidjs/web@2.0.7(solid-js@2.0.8))(solid-js@2.0.8)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))':
     dependencies:
       '@ampproject/remapping': 2.3.0
       '@solidjs/compiler': 2.0.6
-      '@solidjs/web': 2.0.7(solid-js@2.0.7)
+      '@solidjs/web': 2.0.7(solid-js@2.0.8)
       magic-string: 0.30.21
       merge-anything: 5.1.7
-      solid-js: 2.0.7
+      solid-js: 2.0.8
       vite: 8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)
       vitefu: 1.1.4(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
     optionalDependencies:
       '@babel/core': 7.29.21(supports-color@10.2.2)
 
-  '@solidjs/web@2.0.7(solid-js@2.0.7)':
+  '@solidjs/web@2.0.7(solid-js@2.0.8)':
     dependencies:
       csstype: 3.2.4
-      seroval: 1.9.15
-      seroval-plugins: 1.9.4(seroval@1.9.15)
-      solid-js: 2.0.7
+      seroval: 1.9.16
+      seroval-plugins: 1.9.4(seroval@1.9.16)
+      solid-js: 2.0.8
 
   '@standard-schema/spec@1.1.0': {}
 
@@ -10577,11 +10716,20 @@ snapshots:
 
   '@sveltejs/load-config@0.2.4': {}
 
-  '@sveltejs/vite-plugin-svelte@7.5.0(svelte@5.66.0)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))':
+  '@sveltejs/ts-content-mapper@0.2.2(@typescript/typescript6@6.0.2)(svelte@5.67.0)':
+    dependencies:
+      '@sveltejs/load-config': 0.2.4
+      svelte2tsx: 0.7.68(@typescript/typescript6@6.0.2)(svelte@5.67.0)
+      vscode-jsonrpc: 8.2.1
+    transitivePeerDependencies:
+      - svelte
+      - typescript
+
+  '@sveltejs/vite-plugin-svelte@7.5.0(svelte@5.67.0)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))':
     dependencies:
       '@jridgewell/remapping': 2.3.5
       obug: 3.0.0
-      svelte: 5.66.0
+      svelte: 5.67.0
       vite: 8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)
       vitefu: 1.1.4(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
 
@@ -10608,18 +10756,18 @@ snapshots:
       '@types/react': 19.3.5
       '@types/react-dom': 19.3.0(@types/react@19.3.5)
 
-  '@testing-library/svelte-core@1.1.3(svelte@5.66.0)':
+  '@testing-library/svelte-core@1.1.3(svelte@5.67.0)':
     dependencies:
-      svelte: 5.66.0
+      svelte: 5.67.0
 
-  '@testing-library/svelte@5.4.2(svelte@5.66.0)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))(vitest@5.1.2(@types/node@26.6.13)(happy-dom@21.1.2)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)))':
+  '@testing-library/svelte@5.4.2(svelte@5.67.0)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))(vitest@5.1.2(@types/node@26.6.13)(happy-dom@21.1.4)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)))':
     dependencies:
       '@testing-library/dom': 10.4.2
-      '@testing-library/svelte-core': 1.1.3(svelte@5.66.0)
-      svelte: 5.66.0
+      '@testing-library/svelte-core': 1.1.3(svelte@5.67.0)
+      svelte: 5.67.0
     optionalDependencies:
       vite: 8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)
-      vitest: 5.1.2(@types/node@26.6.13)(happy-dom@21.1.2)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
+      vitest: 5.1.2(@types/node@26.6.13)(happy-dom@21.1.4)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
 
   '@tiptap/core@3.35.4(@tiptap/pm@3.35.4)':
     dependencies:
@@ -10759,7 +10907,7 @@ snapshots:
 
   '@tiptap/pm@3.35.4':
     dependencies:
-      prosemirror-changeset: 2.5.1
+      prosemirror-changeset: 2.5.2
       prosemirror-commands: 1.7.3
       prosemirror-dropcursor: 1.8.4
       prosemirror-gapcursor: 1.4.1
@@ -11065,6 +11213,73 @@ snapshots:
     dependencies:
       '@types/yargs-parser': 21.0.3
 
+  '@typescript/typescript-aix-ppc64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-android-arm64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-darwin-arm64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-darwin-x64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-freebsd-arm64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-freebsd-x64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-linux-arm64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-linux-arm@7.1.2':
+    optional: true
+
+  '@typescript/typescript-linux-loong64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-linux-mips64el@7.1.2':
+    optional: true
+
+  '@typescript/typescript-linux-ppc64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-linux-riscv64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-linux-s390x@7.1.2':
+    optional: true
+
+  '@typescript/typescript-linux-x64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-netbsd-arm64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-netbsd-x64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-openbsd-arm64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-openbsd-x64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-sunos-x64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-win32-arm64@7.1.2':
+    optional: true
+
+  '@typescript/typescript-win32-x64@7.1.2':
+    optional: true
+
+  '@typescript/typescript6@6.0.2':
+    dependencies:
+      '@typescript/old': typescript@6.0.3
+
   '@ungap/structured-clone@1.4.1': {}
 
   '@unrs/resolver-binding-android-arm-eabi@1.13.0':
@@ -11140,11 +11355,11 @@ snapshots:
       '@rolldown/pluginutils': 1.1.2
       vite: 8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)
 
-  '@vitejs/plugin-vue@6.1.2(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))(vue@3.5.49(typescript@6.0.3))':
+  '@vitejs/plugin-vue@6.1.2(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))(vue@3.5.49(@typescript/typescript6@6.0.2))':
     dependencies:
       '@rolldown/pluginutils': 1.1.2
       vite: 8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)
-      vue: 3.5.49(typescript@6.0.3)
+      vue: 3.5.49(@typescript/typescript6@6.0.2)
 
   '@vitest/mocker@5.1.2(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))':
     dependencies:
@@ -11157,29 +11372,29 @@ snapshots:
 
   '@vitest/spy@5.1.2': {}
 
-  '@volar/language-core@2.5.0-alpha.4':
+  '@volar/language-core@2.5.0-alpha.6':
     dependencies:
-      '@volar/source-map': 2.5.0-alpha.4
+      '@volar/source-map': 2.5.0-alpha.6
 
-  '@volar/language-service@2.5.0-alpha.4(typescript@6.0.3)':
+  '@volar/language-service@2.5.0-alpha.6(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@volar/language-core': 2.5.0-alpha.4
+      '@volar/language-core': 2.5.0-alpha.6
       vscode-languageserver-protocol: 3.17.5
       vscode-languageserver-textdocument: 1.0.16
       vscode-uri: 3.2.0
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
-  '@volar/source-map@2.5.0-alpha.4': {}
+  '@volar/source-map@2.5.0-alpha.6': {}
 
-  '@volar/typescript@2.5.0-alpha.4(typescript@6.0.3)':
+  '@volar/typescript@2.5.0-alpha.6(@typescript/typescript6@6.0.2)':
     dependencies:
-      '@volar/language-core': 2.5.0-alpha.4
-      '@volar/language-service': 2.5.0-alpha.4(typescript@6.0.3)
+      '@volar/language-core': 2.5.0-alpha.6
+      '@volar/language-service': 2.5.0-alpha.6(@typescript/typescript6@6.0.2)
       path-browserify: 1.0.1
       vscode-uri: 3.2.0
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
   '@vscode/diff@0.0.2-145': {}
 
@@ -11213,9 +11428,9 @@ snapshots:
       '@vue/compiler-dom': 3.5.49
       '@vue/shared': 3.5.49
 
-  '@vue/language-core@3.4.6':
+  '@vue/language-core@3.4.7':
     dependencies:
-      '@volar/language-core': 2.5.0-alpha.4
+      '@volar/language-core': 2.5.0-alpha.6
       '@vue/compiler-dom': 3.5.49
       '@vue/shared': 3.5.49
       alien-signals: 3.2.1
@@ -11328,14 +11543,14 @@ snapshots:
 
   '@xtuc/long@4.2.2': {}
 
-  '@xyflow/react@13.1.0(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(immer@11.2.26)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(use-sync-external-store@1.7.0(react@19.3.1))':
+  '@xyflow/react@13.1.0(@types/react-dom@19.3.0(@types/react@19.3.5))(@types/react@19.3.5)(immer@11.2.28)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(use-sync-external-store@1.7.0(react@19.3.1))':
     dependencies:
       '@xyflow/system': 1.0.2
       classcat: 5.0.5
       react: 19.3.1
       react-compiler-runtime: 1.0.0(react@19.3.1)
       react-dom: 19.3.1(react@19.3.1)
-      zustand: 5.1.2(@types/react@19.3.5)(immer@11.2.26)(react@19.3.1)(use-sync-external-store@1.7.0(react@19.3.1))
+      zustand: 5.1.2(@types/react@19.3.5)(immer@11.2.28)(react@19.3.1)(use-sync-external-store@1.7.0(react@19.3.1))
     optionalDependencies:
       '@types/react': 19.3.5
       '@types/react-dom': 19.3.0(@types/react@19.3.5)
@@ -11376,7 +11591,7 @@ snapshots:
   ajv@8.21.0:
     dependencies:
       fast-deep-equal: 3.1.5
-      fast-uri: 3.1.9
+      fast-uri: 3.1.10
       json-schema-traverse: 1.1.0
       require-from-string: 2.0.2
 
@@ -11440,7 +11655,7 @@ snapshots:
 
   array.prototype.reduce@1.0.8:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       define-properties: 1.2.1
       es-abstract: 1.24.2
@@ -11452,7 +11667,7 @@ snapshots:
   arraybuffer.prototype.slice@1.0.4:
     dependencies:
       array-buffer-byte-length: 1.0.2
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       define-properties: 1.2.1
       es-abstract: 1.24.2
       es-errors: 1.3.0
@@ -11557,7 +11772,7 @@ snapshots:
 
   balanced-match@4.0.4: {}
 
-  baseline-browser-mapping@2.11.47: {}
+  baseline-browser-mapping@2.11.48: {}
 
   bcp-47-match@3.0.0: {}
 
@@ -11567,45 +11782,45 @@ snapshots:
       is-alphanumerical: 2.0.1
       is-decimal: 2.0.1
 
-  better-auth@1.7.32(@types/react@19.3.5)(next@16.5.3(@babel/core@7.29.21(supports-color@10.2.2))(@types/node@26.6.13)(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(solid-js@2.0.7)(svelte@5.66.0)(vitest@5.1.2(@types/node@26.6.13)(happy-dom@21.1.2)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)))(vue@3.5.49(typescript@6.0.3)):
+  better-auth@1.7.33(@types/react@19.3.5)(next@16.5.3(@babel/core@7.29.21(supports-color@10.2.2))(@types/node@26.6.13)(react-dom@19.3.1(react@19.3.1))(react@19.3.1))(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(solid-js@2.0.8)(svelte@5.67.0)(vitest@5.1.2(@types/node@26.6.13)(happy-dom@21.1.4)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)))(vue@3.5.49(@typescript/typescript6@6.0.2)):
     dependencies:
-      '@better-auth/core': 1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
-      '@better-auth/drizzle-adapter': 1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)
-      '@better-auth/kysely-adapter': 1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)(kysely@0.29.10)
-      '@better-auth/memory-adapter': 1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)
-      '@better-auth/mongo-adapter': 1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)
-      '@better-auth/prisma-adapter': 1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)
-      '@better-auth/telemetry': 1.7.32(@better-auth/core@1.7.32(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.6(zod@4.7.3))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)
+      '@better-auth/core': 1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5)
+      '@better-auth/drizzle-adapter': 1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)
+      '@better-auth/kysely-adapter': 1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)(kysely@0.29.10)
+      '@better-auth/memory-adapter': 1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)
+      '@better-auth/mongo-adapter': 1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)
+      '@better-auth/prisma-adapter': 1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)
+      '@better-auth/telemetry': 1.7.33(@better-auth/core@1.7.33(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)(better-call@1.4.10(zod@4.7.4))(jose@6.3.3)(kysely@0.29.10)(nanostores@1.5.5))(@better-auth/utils@0.5.3)(@better-fetch/fetch@1.3.3)
       '@better-auth/utils': 0.5.3
       '@better-fetch/fetch': 1.3.3
       '@noble/ciphers': 2.5.0
       '@noble/hashes': 2.5.1
-      better-call: 1.4.6(zod@4.7.3)
+      better-call: 1.4.10(zod@4.7.4)
       defu: 6.1.7
       jose: 6.3.3
       kysely: 0.29.10
       nanostores: 1.5.5
-      zod: 4.7.3
+      zod: 4.7.4
     optionalDependencies:
       '@types/react': 19.3.5
       next: 16.5.3(@babel/core@7.29.21(supports-color@10.2.2))(@types/node@26.6.13)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
       react: 19.3.1
       react-dom: 19.3.1(react@19.3.1)
-      solid-js: 2.0.7
-      svelte: 5.66.0
-      vitest: 5.1.2(@types/node@26.6.13)(happy-dom@21.1.2)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
-      vue: 3.5.49(typescript@6.0.3)
+      solid-js: 2.0.8
+      svelte: 5.67.0
+      vitest: 5.1.2(@types/node@26.6.13)(happy-dom@21.1.4)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
+      vue: 3.5.49(@typescript/typescript6@6.0.2)
     transitivePeerDependencies:
       - '@opentelemetry/api'
 
-  better-call@1.4.6(zod@4.7.3):
+  better-call@1.4.10(zod@4.7.4):
     dependencies:
       '@better-auth/utils': 0.5.3
       '@better-fetch/fetch': 1.3.3
       rou3: 0.9.2
       set-cookie-parser: 3.2.3
     optionalDependencies:
-      zod: 4.7.3
+      zod: 4.7.4
 
   binary-extensions@2.3.0: {}
 
@@ -11639,9 +11854,9 @@ snapshots:
 
   browserslist@4.30.1:
     dependencies:
-      baseline-browser-mapping: 2.11.47
-      caniuse-lite: 1.0.30001837
-      electron-to-chromium: 1.5.520
+      baseline-browser-mapping: 2.11.48
+      caniuse-lite: 1.0.30001838
+      electron-to-chromium: 1.5.522
       node-releases: 2.0.75
       update-browserslist-db: 1.4.1(browserslist@4.30.1)
 
@@ -11679,7 +11894,7 @@ snapshots:
       es-errors: 1.3.0
       function-bind: 1.1.2
 
-  call-bind@1.0.9:
+  call-bind@1.0.10:
     dependencies:
       call-bind-apply-helpers: 1.0.2
       es-define-property: 1.0.3
@@ -11697,7 +11912,7 @@ snapshots:
 
   camelcase@6.3.0: {}
 
-  caniuse-lite@1.0.30001837: {}
+  caniuse-lite@1.0.30001838: {}
 
   canvas-roundrect-polyfill@0.0.1: {}
 
@@ -12116,7 +12331,7 @@ snapshots:
 
   dayjs@1.11.15: {}
 
-  dayjs@1.11.23: {}
+  dayjs@1.12.1: {}
 
   debug@2.6.9(supports-color@10.2.2):
     dependencies:
@@ -12144,19 +12359,21 @@ snapshots:
 
   decimal.js@10.6.0: {}
 
+  dedent-js@1.0.1: {}
+
   dedent@1.7.2: {}
 
   deepmerge@4.3.1: {}
 
-  define-data-property@1.1.5:
+  define-data-property@1.1.6:
     dependencies:
       es-define-property: 1.0.3
       es-errors: 1.3.0
-      gopd: 1.2.0
+      gopd: 1.2.1
 
   define-properties@1.2.1:
     dependencies:
-      define-data-property: 1.1.5
+      define-data-property: 1.1.6
       has-property-descriptors: 1.0.3
       object-keys: 1.1.1
 
@@ -12194,7 +12411,7 @@ snapshots:
     dependencies:
       call-bind-apply-helpers: 1.0.2
       es-errors: 1.3.0
-      gopd: 1.2.0
+      gopd: 1.2.1
 
   eastasianwidth@0.2.0: {}
 
@@ -12208,7 +12425,7 @@ snapshots:
     dependencies:
       jake: 10.9.4
 
-  electron-to-chromium@1.5.520: {}
+  electron-to-chromium@1.5.522: {}
 
   emittery@0.13.1: {}
 
@@ -12222,7 +12439,7 @@ snapshots:
 
   encodeurl@2.0.3: {}
 
-  enhanced-resolve@5.30.0:
+  enhanced-resolve@5.30.1:
     dependencies:
       graceful-fs: 4.2.12
       tapable: 2.3.6
@@ -12251,7 +12468,7 @@ snapshots:
       array-buffer-byte-length: 1.0.2
       arraybuffer.prototype.slice: 1.0.4
       available-typed-arrays: 1.0.7
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       data-view-buffer: 1.0.2
       data-view-byte-length: 1.0.2
@@ -12260,13 +12477,13 @@ snapshots:
       es-errors: 1.3.0
       es-object-atoms: 1.1.2
       es-set-tostringtag: 2.1.1
-      es-to-primitive: 1.3.4
+      es-to-primitive: 1.3.5
       function.prototype.name: 1.2.0
       get-intrinsic: 1.3.3
       get-proto: 1.0.1
       get-symbol-description: 1.1.0
       globalthis: 1.0.4
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-property-descriptors: 1.0.3
       has-proto: 1.2.0
       has-symbols: 1.1.0
@@ -12293,9 +12510,9 @@ snapshots:
       safe-regex-test: 1.1.0
       set-proto: 1.0.0
       stop-iteration-iterator: 1.1.0
-      string.prototype.trim: 1.2.11
-      string.prototype.trimend: 1.0.10
-      string.prototype.trimstart: 1.0.8
+      string.prototype.trim: 1.2.12
+      string.prototype.trimend: 1.0.11
+      string.prototype.trimstart: 1.0.9
       typed-array-buffer: 1.0.3
       typed-array-byte-length: 1.0.3
       typed-array-byte-offset: 1.0.5
@@ -12322,11 +12539,12 @@ snapshots:
       has-tostringtag: 1.0.2
       hasown: 2.0.4
 
-  es-to-primitive@1.3.4:
+  es-to-primitive@1.3.5:
     dependencies:
+      define-data-property: 1.1.6
       es-abstract-get: 1.0.0
-      es-define-property: 1.0.3
       es-errors: 1.3.0
+      has-property-descriptors: 1.0.3
       is-callable: 1.2.8
       is-date-object: 1.1.0
       is-symbol: 1.1.1
@@ -12425,7 +12643,7 @@ snapshots:
       express-unless: 2.1.3
       jsonwebtoken: 9.0.3
 
-  express-oauth2-jwt-bearer@1.10.0:
+  express-oauth2-jwt-bearer@1.11.0:
     dependencies:
       jose: 4.15.9
 
@@ -12508,7 +12726,7 @@ snapshots:
 
   fast-json-stable-stringify@2.1.0: {}
 
-  fast-uri@3.1.9: {}
+  fast-uri@3.1.10: {}
 
   fastdom@1.0.12:
     dependencies:
@@ -12567,11 +12785,11 @@ snapshots:
 
   fresh@2.0.0: {}
 
-  frimousse@0.4.0(react@19.3.1)(typescript@6.0.3):
+  frimousse@0.4.0(@typescript/typescript6@6.0.2)(react@19.3.1):
     dependencies:
       react: 19.3.1
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
   fs-extra@9.1.0:
     dependencies:
@@ -12587,7 +12805,7 @@ snapshots:
 
   function.prototype.name@1.2.0:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       es-define-property: 1.0.3
       es-errors: 1.3.0
@@ -12620,7 +12838,7 @@ snapshots:
       function-bind: 1.1.2
       generator-function: 2.0.1
       get-proto: 1.0.1
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-symbols: 1.1.0
       hasown: 2.0.4
       math-intrinsics: 1.1.0
@@ -12675,17 +12893,17 @@ snapshots:
   globalthis@1.0.4:
     dependencies:
       define-properties: 1.2.1
-      gopd: 1.2.0
+      gopd: 1.2.1
 
   glur@1.1.2: {}
 
-  gopd@1.2.0: {}
+  gopd@1.2.1: {}
 
   graceful-fs@4.2.12: {}
 
   hachure-fill@0.5.2: {}
 
-  happy-dom@21.1.2:
+  happy-dom@21.1.4:
     dependencies:
       '@types/node': 26.6.13
       '@types/whatwg-mimetype': 3.0.2
@@ -12779,7 +12997,7 @@ snapshots:
     dependencies:
       pica: 7.1.1
 
-  immer@11.2.26: {}
+  immer@11.2.28: {}
 
   immutable@4.3.9: {}
 
@@ -12808,7 +13026,7 @@ snapshots:
 
   ipaddr.js@1.9.1: {}
 
-  iron-session@9.1.0:
+  iron-session@9.1.1:
     dependencies:
       cookie: 2.0.2
       iron-webcrypto: 2.0.3
@@ -12824,7 +13042,7 @@ snapshots:
 
   is-array-buffer@3.0.5:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       get-intrinsic: 1.3.3
 
@@ -12924,7 +13142,7 @@ snapshots:
   is-regex@1.2.1:
     dependencies:
       call-bound: 1.0.4
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-tostringtag: 1.0.2
       hasown: 2.0.4
 
@@ -13379,10 +13597,6 @@ snapshots:
       argparse: 1.0.10
       esprima: 4.0.1
 
-  js-yaml@4.3.2:
-    dependencies:
-      argparse: 2.0.1
-
   js-yaml@4.3.3:
     dependencies:
       argparse: 2.0.1
@@ -13424,7 +13638,7 @@ snapshots:
       decimal.js: 10.6.0
       html-encoding-sniffer: 7.0.0(@noble/hashes@2.5.1)
       is-potential-custom-element-name: 1.0.1
-      lru-cache: 11.6.12
+      lru-cache: 11.6.15
       parse5: 8.1.1
       parse5-parser-stream: 8.1.1
       saxes: 6.0.0
@@ -13506,11 +13720,11 @@ snapshots:
 
   leven@3.1.0: {}
 
-  lexical@0.54.0(typescript@6.0.3):
+  lexical@0.54.0(@typescript/typescript6@6.0.2):
     dependencies:
-      '@lexical/internal': 0.54.0(typescript@6.0.3)
+      '@lexical/internal': 0.54.0(@typescript/typescript6@6.0.2)
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
   lib0@0.2.121:
     dependencies:
@@ -13622,7 +13836,7 @@ snapshots:
 
   lru-cache@10.4.3: {}
 
-  lru-cache@11.6.12: {}
+  lru-cache@11.6.15: {}
 
   lru-cache@5.1.1:
     dependencies:
@@ -13684,7 +13898,7 @@ snapshots:
       d3: 7.9.2
       d3-sankey: 0.12.3
       dagre-d3-es: 7.0.14
-      dayjs: 1.11.23
+      dayjs: 1.12.1
       dompurify: 3.5.3
       es-toolkit: 1.54.0
       fastdom: 1.0.12
@@ -13779,8 +13993,8 @@ snapshots:
       '@next/env': 16.5.3
       '@next/safe-image-optimization': 0.0.5
       '@swc/helpers': 0.5.24
-      baseline-browser-mapping: 2.11.47
-      caniuse-lite: 1.0.30001837
+      baseline-browser-mapping: 2.11.48
+      caniuse-lite: 1.0.30001838
       postcss: 8.5.23
       react: 19.3.1
       react-dom: 19.3.1(react@19.3.1)
@@ -13832,7 +14046,7 @@ snapshots:
 
   object.assign@4.1.7:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       define-properties: 1.2.1
       es-object-atoms: 1.1.2
@@ -13842,11 +14056,11 @@ snapshots:
   object.getownpropertydescriptors@2.1.9:
     dependencies:
       array.prototype.reduce: 1.0.8
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       define-properties: 1.2.1
       es-abstract: 1.24.2
       es-object-atoms: 1.1.2
-      gopd: 1.2.0
+      gopd: 1.2.1
       safe-array-concat: 1.1.4
 
   obug@3.0.0: {}
@@ -13873,14 +14087,14 @@ snapshots:
 
   openapi-typescript-helpers@0.1.0: {}
 
-  openapi-typescript@7.13.0(typescript@6.0.3):
+  openapi-typescript@7.13.0(@typescript/typescript6@6.0.2):
     dependencies:
       '@redocly/openapi-core': 1.34.26(supports-color@10.2.2)
       ansi-colors: 4.1.3
       change-case: 5.4.4
       parse-json: 8.3.0
       supports-color: 10.2.2
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
       yargs-parser: 21.1.1
 
   openid-client@6.9.1:
@@ -13971,7 +14185,7 @@ snapshots:
 
   path-scurry@2.0.2:
     dependencies:
-      lru-cache: 11.6.12
+      lru-cache: 11.6.15
       minipass: 7.1.3
 
   path-to-regexp@8.4.2: {}
@@ -14007,7 +14221,7 @@ snapshots:
       run-series: 1.1.9
       tv4: 1.3.0
 
-  pm2@7.1.4(supports-color@10.2.2):
+  pm2@7.1.5(supports-color@10.2.2):
     dependencies:
       '@pm2/js-api': 0.8.1(supports-color@10.2.2)
       '@pm2/pm2-version-check': 1.0.4(supports-color@10.2.2)
@@ -14025,14 +14239,14 @@ snapshots:
       glob-parent: 5.1.2
       is-binary-path: 2.1.0
       is-glob: 4.0.3
-      js-yaml: 4.3.2
+      js-yaml: 4.3.3
       normalize-path: 3.0.0
       pidusage: 4.1.0
       pm2-deploy: 1.0.2
       readdirp: 3.6.0
-      semver: 7.7.2
+      semver: 7.8.6
       tx2: 1.0.5
-      ws: 8.23.1
+      ws: 8.23.4
     optionalDependencies:
       fsevents: 2.3.3
     transitivePeerDependencies:
@@ -14093,7 +14307,7 @@ snapshots:
 
   promise-limit@2.7.0: {}
 
-  prosemirror-changeset@2.5.1:
+  prosemirror-changeset@2.5.2:
     dependencies:
       prosemirror-transform: 1.14.0
 
@@ -14318,7 +14532,7 @@ snapshots:
 
   reflect.getprototypeof@1.0.10:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       define-properties: 1.2.1
       es-abstract: 1.24.2
       es-errors: 1.3.0
@@ -14335,11 +14549,11 @@ snapshots:
 
   regexp.prototype.flags@1.5.4:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       define-properties: 1.2.1
       es-errors: 1.3.0
       get-proto: 1.0.1
-      gopd: 1.2.0
+      gopd: 1.2.1
       set-function-name: 2.0.2
 
   regexpu-core@6.6.0:
@@ -14505,7 +14719,7 @@ snapshots:
 
   safe-array-concat@1.1.4:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       get-intrinsic: 1.3.3
       has-symbols: 1.1.0
@@ -14547,9 +14761,9 @@ snapshots:
     optionalDependencies:
       webpack: 5.114.6(esbuild@0.28.2)(lightningcss@1.33.0)(postcss@8.5.36)(sharp@0.35.6(@types/node@26.6.13))
 
-  semver@6.3.2: {}
+  scule@1.3.0: {}
 
-  semver@7.7.2: {}
+  semver@6.3.2: {}
 
   semver@7.8.6: {}
 
@@ -14569,13 +14783,13 @@ snapshots:
     transitivePeerDependencies:
       - supports-color
 
-  serialize-javascript@7.1.7: {}
+  serialize-javascript@7.1.8: {}
 
-  seroval-plugins@1.9.4(seroval@1.9.15):
+  seroval-plugins@1.9.4(seroval@1.9.16):
     dependencies:
-      seroval: 1.9.15
+      seroval: 1.9.16
 
-  seroval@1.9.15: {}
+  seroval@1.9.16: {}
 
   serve-static@2.2.1(supports-color@10.2.2):
     dependencies:
@@ -14590,16 +14804,16 @@ snapshots:
 
   set-function-length@1.2.2:
     dependencies:
-      define-data-property: 1.1.5
+      define-data-property: 1.1.6
       es-errors: 1.3.0
       function-bind: 1.1.2
       get-intrinsic: 1.3.3
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-property-descriptors: 1.0.3
 
   set-function-name@2.0.2:
     dependencies:
-      define-data-property: 1.1.5
+      define-data-property: 1.1.6
       es-errors: 1.3.0
       functions-have-names: 1.2.3
       has-property-descriptors: 1.0.3
@@ -14696,11 +14910,11 @@ snapshots:
 
   smob@1.6.2: {}
 
-  solid-js@2.0.7:
+  solid-js@2.0.8:
     dependencies:
-      '@solidjs/signals': 2.0.7
-      seroval: 1.9.15
-      seroval-plugins: 1.9.4(seroval@1.9.15)
+      '@solidjs/signals': 2.0.8
+      seroval: 1.9.16
+      seroval-plugins: 1.9.4(seroval@1.9.16)
 
   source-map-js@1.3.0: {}
 
@@ -14760,41 +14974,40 @@ snapshots:
 
   string.prototype.matchall@4.1.0:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       define-properties: 1.2.1
       es-abstract: 1.24.2
       es-errors: 1.3.0
       es-object-atoms: 1.1.2
       get-intrinsic: 1.3.3
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-symbols: 1.1.0
       internal-slot: 1.1.0
       regexp.prototype.flags: 1.5.4
       set-function-name: 2.0.2
       side-channel: 1.1.1
 
-  string.prototype.trim@1.2.11:
+  string.prototype.trim@1.2.12:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
-      define-data-property: 1.1.5
+      define-data-property: 1.1.6
       define-properties: 1.2.1
       es-abstract: 1.24.2
       es-object-atoms: 1.1.2
       has-property-descriptors: 1.0.3
-      safe-regex-test: 1.1.0
 
-  string.prototype.trimend@1.0.10:
+  string.prototype.trimend@1.0.11:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       define-properties: 1.2.1
       es-object-atoms: 1.1.2
 
-  string.prototype.trimstart@1.0.8:
+  string.prototype.trimstart@1.0.9:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       define-properties: 1.2.1
       es-object-atoms: 1.1.2
 
@@ -14850,7 +15063,7 @@ snapshots:
 
   supports-preserve-symlinks-flag@1.0.0: {}
 
-  svelte-check@4.8.2(picomatch@4.0.7)(svelte@5.66.0)(typescript@6.0.3):
+  svelte-check@4.8.2(@typescript/typescript6@6.0.2)(picomatch@4.0.7)(svelte@5.67.0):
     dependencies:
       '@jridgewell/trace-mapping': 0.3.31
       '@sveltejs/load-config': 0.2.4
@@ -14858,12 +15071,19 @@ snapshots:
       fdir: 6.5.0(picomatch@4.0.7)
       picocolors: 1.1.1
       sade: 1.8.1
-      svelte: 5.66.0
-      typescript: 6.0.3
+      svelte: 5.67.0
+      typescript: '@typescript/typescript6@6.0.2'
     transitivePeerDependencies:
       - picomatch
 
-  svelte@5.66.0:
+  svelte2tsx@0.7.68(@typescript/typescript6@6.0.2)(svelte@5.67.0):
+    dependencies:
+      dedent-js: 1.0.1
+      scule: 1.3.0
+      svelte: 5.67.0
+      typescript: '@typescript/typescript6@6.0.2'
+
+  svelte@5.67.0:
     dependencies:
       '@jridgewell/remapping': 2.3.5
       '@jridgewell/sourcemap-codec': 1.6.0
@@ -14975,9 +15195,9 @@ snapshots:
 
   tsscmp@1.0.6: {}
 
-  tunnel-rat@0.1.2(@types/react@19.3.5)(immer@11.2.26)(react@19.3.1):
+  tunnel-rat@0.1.2(@types/react@19.3.5)(immer@11.2.28)(react@19.3.1):
     dependencies:
-      zustand: 4.5.7(@types/react@19.3.5)(immer@11.2.26)(react@19.3.1)
+      zustand: 4.5.7(@types/react@19.3.5)(immer@11.2.28)(react@19.3.1)
     transitivePeerDependencies:
       - '@types/react'
       - immer
@@ -15015,26 +15235,26 @@ snapshots:
 
   typed-array-byte-length@1.0.3:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       for-each: 0.3.5
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-proto: 1.2.0
       is-typed-array: 1.1.15
 
   typed-array-byte-offset@1.0.5:
     dependencies:
       available-typed-arrays: 1.0.7
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       for-each: 0.3.5
-      gopd: 1.2.0
+      gopd: 1.2.1
       is-typed-array: 1.1.15
       reflect.getprototypeof: 1.0.10
 
   typed-array-length@1.0.8:
     dependencies:
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       for-each: 0.3.5
-      gopd: 1.2.0
+      gopd: 1.2.1
       is-typed-array: 1.1.15
       possible-typed-array-names: 1.1.0
       reflect.getprototypeof: 1.0.10
@@ -15042,6 +15262,30 @@ snapshots:
   typescript@5.6.1-rc: {}
 
   typescript@6.0.3: {}
+
+  typescript@7.1.2:
+    optionalDependencies:
+      '@typescript/typescript-aix-ppc64': 7.1.2
+      '@typescript/typescript-android-arm64': 7.1.2
+      '@typescript/typescript-darwin-arm64': 7.1.2
+      '@typescript/typescript-darwin-x64': 7.1.2
+      '@typescript/typescript-freebsd-arm64': 7.1.2
+      '@typescript/typescript-freebsd-x64': 7.1.2
+      '@typescript/typescript-linux-arm': 7.1.2
+      '@typescript/typescript-linux-arm64': 7.1.2
+      '@typescript/typescript-linux-loong64': 7.1.2
+      '@typescript/typescript-linux-mips64el': 7.1.2
+      '@typescript/typescript-linux-ppc64': 7.1.2
+      '@typescript/typescript-linux-riscv64': 7.1.2
+      '@typescript/typescript-linux-s390x': 7.1.2
+      '@typescript/typescript-linux-x64': 7.1.2
+      '@typescript/typescript-netbsd-arm64': 7.1.2
+      '@typescript/typescript-netbsd-x64': 7.1.2
+      '@typescript/typescript-openbsd-arm64': 7.1.2
+      '@typescript/typescript-openbsd-x64': 7.1.2
+      '@typescript/typescript-sunos-x64': 7.1.2
+      '@typescript/typescript-win32-arm64': 7.1.2
+      '@typescript/typescript-win32-x64': 7.1.2
 
   uid-safe@2.1.5:
     dependencies:
@@ -15185,7 +15429,7 @@ snapshots:
     optionalDependencies:
       vite: 8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)
 
-  vitest@5.1.2(@types/node@26.6.13)(happy-dom@21.1.2)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)):
+  vitest@5.1.2(@types/node@26.6.13)(happy-dom@21.1.4)(jsdom@31.3.0(@noble/hashes@2.5.1))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4)):
     dependencies:
       '@types/chai': 5.2.3
       '@vitest/mocker': 5.1.2(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(terser@5.51.4))
@@ -15203,12 +15447,14 @@ snapshots:
       why-is-node-running: 3.2.1
     optionalDependencies:
       '@types/node': 26.6.13
-      happy-dom: 21.1.2
+      happy-dom: 21.1.4
       jsdom: 31.3.0(@noble/hashes@2.5.1)
     transitivePeerDependencies:
       - msw
 
   vscode-jsonrpc@8.2.0: {}
+
+  vscode-jsonrpc@8.2.1: {}
 
   vscode-languageserver-protocol@3.17.5:
     dependencies:
@@ -15227,13 +15473,13 @@ snapshots:
 
   vscode-uri@3.2.0: {}
 
-  vue-tsc@3.4.6(typescript@6.0.3):
+  vue-tsc@3.4.7(@typescript/typescript6@6.0.2):
     dependencies:
-      '@volar/typescript': 2.5.0-alpha.4(typescript@6.0.3)
-      '@vue/language-core': 3.4.6
-      typescript: 6.0.3
+      '@volar/typescript': 2.5.0-alpha.6(@typescript/typescript6@6.0.2)
+      '@vue/language-core': 3.4.7
+      typescript: '@typescript/typescript6@6.0.2'
 
-  vue@3.5.49(typescript@6.0.3):
+  vue@3.5.49(@typescript/typescript6@6.0.2):
     dependencies:
       '@vue/compiler-dom': 3.5.49
       '@vue/compiler-sfc': 3.5.49
@@ -15241,7 +15487,7 @@ snapshots:
       '@vue/server-renderer': 3.5.49
       '@vue/shared': 3.5.49
     optionalDependencies:
-      typescript: 6.0.3
+      typescript: '@typescript/typescript6@6.0.2'
 
   w3c-keyname@2.2.8: {}
 
@@ -15272,7 +15518,7 @@ snapshots:
       '@webassemblyjs/wasm-parser': 1.14.1
       browserslist: 4.30.1
       chrome-trace-event: 1.0.4
-      enhanced-resolve: 5.30.0
+      enhanced-resolve: 5.30.1
       events: 3.3.0
       graceful-fs: 4.2.12
       mime-db: 1.54.0
@@ -15358,11 +15604,11 @@ snapshots:
   which-typed-array@1.1.24:
     dependencies:
       available-typed-arrays: 1.0.7
-      call-bind: 1.0.9
+      call-bind: 1.0.10
       call-bound: 1.0.4
       for-each: 0.3.5
       get-proto: 1.0.1
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-tostringtag: 1.0.2
 
   which@2.0.2:
@@ -15517,8 +15763,6 @@ snapshots:
       imurmurhash: 0.1.4
       signal-exit: 4.1.0
 
-  ws@8.23.1: {}
-
   ws@8.23.4: {}
 
   xml-name-validator@5.0.0: {}
@@ -15614,19 +15858,19 @@ snapshots:
 
   zimmerframe@1.1.5: {}
 
-  zod@4.7.3: {}
+  zod@4.7.4: {}
 
-  zustand@4.5.7(@types/react@19.3.5)(immer@11.2.26)(react@19.3.1):
+  zustand@4.5.7(@types/react@19.3.5)(immer@11.2.28)(react@19.3.1):
     dependencies:
       use-sync-external-store: 1.7.0(react@19.3.1)
     optionalDependencies:
       '@types/react': 19.3.5
-      immer: 11.2.26
+      immer: 11.2.28
       react: 19.3.1
 
-  zustand@5.1.2(@types/react@19.3.5)(immer@11.2.26)(react@19.3.1)(use-sync-external-store@1.7.0(react@19.3.1)):
+  zustand@5.1.2(@types/react@19.3.5)(immer@11.2.28)(react@19.3.1)(use-sync-external-store@1.7.0(react@19.3.1)):
     optionalDependencies:
       '@types/react': 19.3.5
-      immer: 11.2.26
+      immer: 11.2.28
       react: 19.3.1
       use-sync-external-store: 1.7.0(react@19.3.1)

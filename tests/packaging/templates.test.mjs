@@ -15,6 +15,7 @@ import {
   followsRules,
   hasTwoUsers,
   keepsRefusedText,
+  linkTypeScript,
   looksCollaborative,
   npm,
   serving,
@@ -31,6 +32,7 @@ const create = (framework, share, ...flags) => {
   rmSync(cwd, { recursive: true, force: true })
   const args = [cwd, '--framework', framework, '--share', share, ...flags]
   execFileSync(process.execPath, ['www/create/index.js', ...args])
+  if (framework !== 'vue') linkTypeScript(cwd)
   return { cwd }
 }
 // Vite serves only files in the workspace, and this file marks the folder as one.
