@@ -59,7 +59,7 @@ export const startBuilt = async (t, { cwd, env }, port) => {
   const USERS = '{ "Ann": "demo", "Ben": "demo", "Cleo": "demo" }'
   const server = startServer(t, process.execPath, ['dist-server/start.js'], {
     cwd,
-    env: { ...env, PORT: port, SESSION_SECRET, SEAL_KEY, USERS },
+    env: { ...env, NODE_ENV: 'production', PORT: port, SESSION_SECRET, SEAL_KEY, USERS },
   })
   const address = `http://127.0.0.1:${port}/`
   await eventually(() => fetch(address).catch(() => false))
