@@ -13,10 +13,11 @@ export const COMMAND = 'node_modules/conflux-wasm/cli.js'
 export const copyPackage = (project) => {
   const folder = path.join(project, 'node_modules/conflux-wasm')
   cpSync(packageDir, folder, { recursive: true })
-  mkdirSync(path.join(folder, 'node_modules'))
   const { dependencies } = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'))
-  for (const name of Object.keys(dependencies).map((it) => `node_modules/${it}`))
+  for (const name of Object.keys(dependencies).map((it) => `node_modules/${it}`)) {
+    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
     symlinkSync(path.resolve(name), path.join(folder, name), 'junction')
+  }
 }
 
 /** Copies a project beside the build, installs its tools and the package, and returns its folder. */
