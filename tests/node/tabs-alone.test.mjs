@@ -874,11 +874,11 @@ describe('locks', () => {
   it('are stolen, which their holder is told, and not from oneself', async () => {
     const [one, other] = [open(), open()]
     await one.ask('try', 1, 'a')
-    assert.deepEqual(await other.ask('steal', 1, 'a'), [['lock', 1, 'a', true]])
+    assert.deepEqual(await other.ask('steal', 1, 'a', 1_000), [['lock', 1, 'a', true]])
     assert.deepEqual(one.heard(), [['lost', 1, 'a', undefined]])
-    assert.deepEqual(await other.ask('steal', 1, 'a'), [], 'it has it already')
+    assert.deepEqual(await other.ask('steal', 1, 'a', 1_000), [], 'it has it already')
     assert.deepEqual(world.locks.heldBy(other.page), [lock])
-    assert.deepEqual(await one.ask('steal', 1, 'a'), [['lock', 1, 'a', true]])
+    assert.deepEqual(await one.ask('steal', 1, 'a', 1_000), [['lock', 1, 'a', true]])
     assert.deepEqual(other.heard(), [['lost', 1, 'a', undefined]])
     await one.ask('unlock', 1, 'a')
     assert.deepEqual(world.locks.names(), [])
@@ -887,7 +887,7 @@ describe('locks', () => {
   it('are not stolen by a page that is frozen, not even when it resumes', async () => {
     const [one, other] = [open(), open()]
     await one.ask('try', 1, 'a')
-    const asked = other.ask('steal', 1, 'a')
+    const asked = other.ask('steal', 1, 'a', 1_000)
     other.page.freeze('all')
     await asked
     await world.pass(2_000)
@@ -901,7 +901,7 @@ describe('locks', () => {
     await one.ask('try', 1, 'a')
     await one.ask('unlock', 1, 'a')
     await other.ask('try', 1, 'a')
-    assert.deepEqual(await one.ask('steal', 1, 'a'), [['lock', 1, 'a', true]])
+    assert.deepEqual(await one.ask('steal', 1, 'a', 1_000), [['lock', 1, 'a', true]])
   })
 
   it('that were let go are not reported as lost, nor are those that come back later', async () => {
