@@ -56,6 +56,12 @@ impl Test {
         self.engine.is_some() || self.uses("chromium")
     }
 
+    /// Chromium slows a page down by spinning on a core, so such a file runs alone. Beside others,
+    /// it starves them, and its pages stop instead of being slow.
+    pub(super) fn throttles_cpu(&self) -> bool {
+        self.source.contains("setCPUThrottlingRate")
+    }
+
     /// Whether some test in this file needs a program.
     pub(super) fn uses(&self, program: &str) -> bool {
         let mut calls = self.source.split("needs(").skip(1).flat_map(|it| it.split(')').next());

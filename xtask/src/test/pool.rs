@@ -30,7 +30,8 @@ pub(super) fn run(
     let cores = thread::available_parallelism()?.get();
     let slots = 2 * cores;
     step(&format!("{}: {} to run, up to {slots} at once", stage.name, stage.tests.len()));
-    let mut waiting: Vec<_> = stage.tests.iter().collect();
+    let (mut alone, mut waiting): (Vec<_>, Vec<_>) =
+        stage.tests.iter().partition(|test| test.throttles_cpu());
     let mut running: Vec<Job> = Vec::new();
     loop {
         while running.len() < slots {
@@ -44,7 +45,9 @@ pub(super) fn run(
             }
         }
         if running.is_empty() {
-            return Ok(());
+            let Some(test) = alone.pop() else { return Ok(()) };
+            waiting.push(test);
+            continue;
         }
         thread::sleep(Duration::from_millis(25));
         for mut job in std::mem::take(&mut running) {
