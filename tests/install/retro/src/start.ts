@@ -5,7 +5,7 @@ import options, { routes } from './server'
 
 const { PORT = '3000', HOST = '127.0.0.1' } = process.env
 
-const server = await createServer(options)
+const server = await createServer({ data: 'conflux-data', ...options })
 const http = express().use(routes(server), express.static('dist')).listen(Number(PORT), HOST)
 server.attach(http.on('listening', () => console.log(`Open http://${HOST}:${PORT}/`)))
 process.once('SIGTERM', () => server.close().then(() => process.exit()))
