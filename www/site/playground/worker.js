@@ -31,7 +31,11 @@ const problemOf = (error, lines) => {
  * A problem after which the node cannot run.
  * @type {typeof problemOf}
  */
-const failureOf = (error, lines) => ({ ...problemOf(error, lines), type: 'failed' })
+const failureOf = (error, lines) => {
+  // Only the reducer's own error has the user's line.
+  const cause = error?.code === 'REDUCER_FAILED' ? error.cause : undefined
+  return { ...problemOf(cause ?? error, lines), type: 'failed' }
+}
 
 /**
  * The options that make the page a node's channel and its disk.
